@@ -83,7 +83,7 @@ public final class ClientFiles {
                         }
                         keys.add(String.valueOf(words.key(fields)));
                         if (time != null) {
-                            times.add(Clock.absolute(time));
+                            times.add(FileClock.absolute(time));
                         }
                         if (times.size() > ENOUGH) {
                             throw new Enough();

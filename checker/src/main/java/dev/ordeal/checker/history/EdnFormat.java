@@ -18,7 +18,7 @@ record EdnFormat(String name, boolean keyed) implements HistoryFormat {
 
     @Override
     public History read(Path file, Import how) throws IOException {
-        JepsenEvents events = new JepsenEvents(how, Clock.of(file, how));
+        JepsenEvents events = new JepsenEvents(how, FileClock.of(file, how));
         try (Reader in = Histories.reader(file)) {
             EdnParser parser = new EdnParser(in);
             boolean vector = parser.enterVector();

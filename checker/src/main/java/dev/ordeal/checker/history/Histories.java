@@ -161,7 +161,8 @@ public final class Histories {
         }
     }
 
-    static BufferedReader reader(Path file) throws IOException {
+    /// Opens a file in UTF-8 for a [HistoryFormat], behind its byte order mark.
+    public static BufferedReader reader(Path file) throws IOException {
         // Unlike that of Files, it replaces what is malformed, as at the end of a cut file.
         BufferedReader reader =
                 new BufferedReader(
@@ -173,7 +174,8 @@ public final class Histories {
         return reader;
     }
 
-    static boolean endsWithNewline(Path file) throws IOException {
+    /// Whether the last line of a file is whole.
+    public static boolean endsWithNewline(Path file) throws IOException {
         try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
             in.seek(Math.max(0, in.length() - 1));
             return in.length() == 0 || in.read() == '\n';

@@ -16,12 +16,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Writes whole histories in the order of ranks. When calls with an unknown outcome ended is not known, so these ends are last.
-final class HistoryExport {
-    private interface Sink {
+public final class HistoryExport {
+    private HistoryExport() {}
+
+    /// Receives a line of the type `invoke`, `ok`, `fail` or `info`.
+    public interface Sink {
         void operation(long timeNanos, String type, Operation operation);
     }
 
-    private static void replay(History history, Sink sink, Consumer<NemesisEvent> faults) {
+    /// Passes on the calls, returns and faults of a history, in the order in which a file has them.
+    public static void replay(History history, Sink sink, Consumer<NemesisEvent> faults) {
         int[] byRank = history.operationByRank();
         Queue<NemesisEvent> nemesis = new ArrayDeque<>(history.nemesis());
         for (int rank = 0; rank < byRank.length; rank++) {
@@ -51,7 +55,8 @@ final class HistoryExport {
         }
     }
 
-    private static Object process(Operation operation) {
+    /// The process of an operation, as a number if it is one.
+    public static Object process(Operation operation) {
         String process = operation.process();
         return process.matches("\\d{1,18}") ? (Object) Long.valueOf(process) : process;
     }

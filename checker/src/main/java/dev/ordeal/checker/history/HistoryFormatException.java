@@ -12,12 +12,12 @@ public final class HistoryFormatException extends RuntimeException {
     }
 
     /// A problem of the whole file, or of a line whose number the [reader][#within] adds.
-    HistoryFormatException(String problem) {
+    public HistoryFormatException(String problem) {
         this(0, problem);
     }
 
     /// Does what concerns one line, and adds its number to the problem if there is one.
-    static void within(long line, Runnable work) {
+    public static void within(long line, Runnable work) {
         try {
             work.run();
         } catch (HistoryFormatException e) {
@@ -25,7 +25,8 @@ public final class HistoryFormatException extends RuntimeException {
         }
     }
 
-    HistoryFormatException in(long number) {
+    /// The same problem in this line, unless it has a line already.
+    public HistoryFormatException in(long number) {
         return line > 0 ? this : new HistoryFormatException(number, problem);
     }
 

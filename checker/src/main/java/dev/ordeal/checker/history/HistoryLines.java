@@ -50,7 +50,7 @@ final class HistoryLines {
     private final Values names = columns.names;
     private final Import how;
     private final OperationNames operations;
-    private final Clock clock;
+    private final FileClock clock;
 
     /// Whether it is our own format, where `null` is a value, and only numbered lines may be late.
     private final boolean own;
@@ -63,7 +63,7 @@ final class HistoryLines {
     private long slips;
     private boolean timed = true;
 
-    HistoryLines(Import how, Clock clock, boolean own) {
+    HistoryLines(Import how, FileClock clock, boolean own) {
         this.how = how;
         this.operations = new OperationNames(how);
         this.clock = clock;

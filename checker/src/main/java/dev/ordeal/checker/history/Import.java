@@ -97,7 +97,7 @@ public record Import(
     }
 
     /// The answer for a missing key.
-    @Nullable Object nothing() {
+    public @Nullable Object nothing() {
         return model.equals("kv-append") ? "" : null;
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Converts Jepsen's operations, from files of any format, to a history. It uses their times if every operation has one.
-final class JepsenEvents {
+public final class JepsenEvents {
     /// The fields that are used, and others that Jepsen writes.
     private static final Set<String> FIELDS =
             Set.of(
@@ -21,7 +21,7 @@ final class JepsenEvents {
     private final HistoryLines lines;
     private final HistoryBuilder builder;
     private final Import how;
-    private final Clock clock;
+    private final FileClock clock;
 
     /// The lines to sort, kept until the last one has been read.
     private final List<Waiting> waiting = new ArrayList<>();
@@ -33,7 +33,7 @@ final class JepsenEvents {
 
     private record Waiting(long atNanos, long line, Map<?, ?> operation) {}
 
-    JepsenEvents(Import how, Clock clock) {
+    public JepsenEvents(Import how, FileClock clock) {
         this.how = how;
         this.clock = clock;
         this.lines = new HistoryLines(how, clock, false);
@@ -41,7 +41,7 @@ final class JepsenEvents {
     }
 
     /// Adds one line of Jepsen's history.
-    void add(long line, Map<?, ?> operation) {
+    public void add(long line, Map<?, ?> operation) {
         HistoryFormatException.within(
                 line, how.sorted() ? () -> wait(line, operation) : () -> take(operation));
     }
@@ -152,11 +152,11 @@ final class JepsenEvents {
                 "has no :" + field + ": every operation needs process, type, f and value");
     }
 
-    void note(String note) {
+    public void note(String note) {
         builder.note(note);
     }
 
-    History history() {
+    public History history() {
         Stream<Long> known = waiting.stream().map(one -> index(one.operation));
         List<Long> numbers = Stream.concat(Stream.of(-1L), known).toList();
         boolean numbered = numbers.equals(numbers.stream().distinct().sorted().toList());

@@ -20,7 +20,7 @@ record JsonFormat(String name, boolean own) implements HistoryFormat {
         if (own && !how.sorted()) {
             return JsonlReader.read(file, how);
         }
-        JepsenEvents events = new JepsenEvents(how, Clock.of(file, how));
+        JepsenEvents events = new JepsenEvents(how, FileClock.of(file, how));
         JsonObjects.read(file, events::note, events::add);
         return events.history();
     }

@@ -18,29 +18,32 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads JSON objects, in an array or one after the other, on any number of lines.
-final class JsonObjects {
+public final class JsonObjects {
     /// The message for a value that the JSON parser refuses.
     static final String TOO_LONG =
             "a value is longer than 20,000,000 characters, or nested deeper than 500: judge a history with smaller values";
 
     /// The beginning of the message for a number with an impossible exponent.
-    static final String NOT_COMPARABLE = "a number is too large or too small to be compared: ";
+    public static final String NOT_COMPARABLE =
+            "a number is too large or too small to be compared: ";
 
     /// People write remarks into their files.
-    static final JsonFactory FACTORY =
+    public static final JsonFactory FACTORY =
             new JsonFactory()
                     .enable(JsonParser.Feature.ALLOW_COMMENTS)
                     .enable(JsonParser.Feature.ALLOW_YAML_COMMENTS);
 
     private static final Set<String> WRAPPERS = Set.of("history", "operations", "ops", "events");
 
+    private JsonObjects() {}
+
     /// Receives the next object, and the line on which it begins.
-    interface Sink {
+    public interface Sink {
         void take(long line, Map<String, @Nullable Object> object);
     }
 
     /// Whether a text begins with an object that wraps a list of objects, whatever stands before the list.
-    static boolean isWrapped(String beginning) {
+    public static boolean isWrapped(String beginning) {
         try (JsonParser parser = FACTORY.createParser(beginning)) {
             boolean object = parser.nextToken() == JsonToken.START_OBJECT;
             while (object && parser.nextToken() == JsonToken.FIELD_NAME) {
@@ -57,8 +60,10 @@ final class JsonObjects {
         }
     }
 
+    /// Passes on each object of a file.
+    ///
     /// @param note called if the last object is truncated
-    static void read(Path file, Consumer<String> note, Sink sink) throws IOException {
+    public static void read(Path file, Consumer<String> note, Sink sink) throws IOException {
         try (Reader in = Histories.reader(file);
                 JsonParser json = FACTORY.createParser(in)) {
             boolean array = false;

@@ -23,11 +23,11 @@ final class JsonlReader {
 
     private final JsonParser json;
     private final HistoryLines lines;
-    private final Clock clock;
+    private final FileClock clock;
     private final HistoryBuilder.Columns columns;
     private int[] elements = new int[16];
 
-    private JsonlReader(JsonParser json, HistoryLines lines, Clock clock) {
+    private JsonlReader(JsonParser json, HistoryLines lines, FileClock clock) {
         this.json = json;
         this.lines = lines;
         this.clock = clock;
@@ -35,7 +35,7 @@ final class JsonlReader {
     }
 
     static History read(Path file, Import how) throws IOException {
-        Clock clock = Clock.of(file, how);
+        FileClock clock = FileClock.of(file, how);
         HistoryLines lines = new HistoryLines(how, clock, true);
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
                 JsonParser json = JsonObjects.FACTORY.createParser(in)) {

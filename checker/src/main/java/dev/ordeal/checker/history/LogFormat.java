@@ -40,7 +40,7 @@ record LogFormat(String name, boolean log) implements HistoryFormat {
 
     @Override
     public History read(Path file, Import how) throws IOException {
-        JepsenEvents events = new JepsenEvents(how, Clock.of(file, how));
+        JepsenEvents events = new JepsenEvents(how, FileClock.of(file, how));
         try (BufferedReader in = Histories.reader(file)) {
             boolean whole = Histories.endsWithNewline(file);
             String next = in.readLine();

@@ -42,7 +42,7 @@ public final class Numbers {
     }
 
     /// The number in a text, in that form; empty if there is none, or if its exponent has more than nine digits.
-    static Optional<Number> parse(String text) {
+    public static Optional<Number> parse(String text) {
         try {
             return Optional.of(exact(new BigDecimal(text)));
         } catch (NumberFormatException e) {

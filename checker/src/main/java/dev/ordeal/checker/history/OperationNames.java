@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Gives the operations of a file the names that the model has for them: as the user said, or as people usually call them.
-final class OperationNames {
+public final class OperationNames {
     private final Vocabulary vocabulary;
 
     /// The names of the operations 0, 1, 2, …
@@ -22,7 +22,7 @@ final class OperationNames {
     /// Those that only have another name in the model, for a note.
     private final Map<String, String> others = new TreeMap<>();
 
-    OperationNames(Import how) {
+    public OperationNames(Import how) {
         vocabulary = how.vocabulary();
         for (String name : how.operations()) {
             int equals = name.indexOf('=');
@@ -35,7 +35,7 @@ final class OperationNames {
         }
     }
 
-    String of(String f) {
+    public String of(String f) {
         return found.computeIfAbsent(f, this::search);
     }
 
@@ -52,13 +52,13 @@ final class OperationNames {
     }
 
     /// Whether the model is known, and has no such operation.
-    boolean isForeign(String f) {
+    public boolean isForeign(String f) {
         return !vocabulary.operations().isEmpty()
                 && !vocabulary.operations().containsKey(of(f.toLowerCase(Locale.ROOT)));
     }
 
     /// The name of an operation that the file writes as a number.
-    String of(long number) {
+    public String of(long number) {
         String own = said.get(String.valueOf(number));
         if (own != null) {
             return own;
@@ -72,12 +72,12 @@ final class OperationNames {
     }
 
     /// What it means if the operation with this name, which is the model's, was denied.
-    Denial denial(String f) {
+    public Denial denial(String f) {
         Denial own = vocabulary.operations().get(f);
         return own == null ? Denial.usual(f) : own;
     }
 
-    List<String> notes() {
+    public List<String> notes() {
         List<String> notes = new ArrayList<>();
         others.forEach((f, name) -> notes.add(f + " was taken for " + name));
         return notes.isEmpty()

@@ -348,7 +348,9 @@ final class Operations {
         if (output instanceof Map<?, ?> rust && rust.size() == 1 && rust.containsKey("Ok")) {
             output = rust.get("Ok");
         }
-        return output instanceof String text && matches(f, COUNTS) ? Clock.number(text) : output;
+        return output instanceof String text && matches(f, COUNTS)
+                ? FileClock.number(text)
+                : output;
     }
 
     /// Reads the response from `output`, or for a read from the object itself.

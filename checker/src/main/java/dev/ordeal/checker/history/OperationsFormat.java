@@ -35,7 +35,8 @@ record OperationsFormat(String name) implements HistoryFormat {
     @Override
     public History read(Path file, Import how) throws IOException {
         Operations words = new Operations(how);
-        JepsenEvents events = new JepsenEvents(how.withSorted(false), Clock.of(List.of(), null));
+        JepsenEvents events =
+                new JepsenEvents(how.withSorted(false), FileClock.of(List.of(), null));
         List<Found> all = new ArrayList<>();
         List<Found> remarks = new ArrayList<>();
         JsonObjects.read(
@@ -55,7 +56,7 @@ record OperationsFormat(String name) implements HistoryFormat {
                             + remarks.getFirst().line);
         }
         List<Found> found = withoutRepeated(all, words);
-        Clock clock = clock(found, how, words);
+        FileClock clock = clock(found, how, words);
         // What others wrote may explain an answer.
         List<Request> requests = new ArrayList<>();
         for (Found one : found) {
@@ -96,7 +97,7 @@ record OperationsFormat(String name) implements HistoryFormat {
         return events.history();
     }
 
-    private static Clock clock(List<Found> found, Import how, Operations words) {
+    private static FileClock clock(List<Found> found, Import how, Operations words) {
         List<Object> times = new ArrayList<>();
         for (Found one : found) {
             Object called = words.call(one.fields);
@@ -108,13 +109,13 @@ record OperationsFormat(String name) implements HistoryFormat {
                 throw new HistoryFormatException(
                         one.line, "has no time of its call: it needs a field \"call\"");
             }
-            times.add(called instanceof String text ? Clock.number(text) : called);
+            times.add(called instanceof String text ? FileClock.number(text) : called);
         }
         if (times.stream().allMatch(Long.class::isInstance)) {
             times.sort(Comparator.comparing(Long.class::cast));
         }
         TimeUnits named = found.isEmpty() ? null : words.unit(found.getFirst().fields);
-        return Clock.of(times, how.unit() == null ? named : how.unit());
+        return FileClock.of(times, how.unit() == null ? named : how.unit());
     }
 
     /// Removes what log shippers delivered again. Unless its clock stands still, a client has only one call with these times.
@@ -133,12 +134,12 @@ record OperationsFormat(String name) implements HistoryFormat {
                 .toList();
     }
 
-    private static Answered whole(Found found, Request request, Operations words, Clock clock) {
+    private static Answered whole(Found found, Request request, Operations words, FileClock clock) {
         Response response = words.response(found.line, found.fields, request);
         Object stamp = words.stamp(found.fields);
         Object call = words.call(found.fields);
         Object said = stamp == null ? words.returned(found.fields) : stamp;
-        Object returned = said instanceof String text ? Clock.number(text) : said;
+        Object returned = said instanceof String text ? FileClock.number(text) : said;
         var took = words.duration(found.fields).map(clock::duration);
         long called =
                 call != null

@@ -1,7 +1,6 @@
 package dev.ordeal.checker.history;
 
 import java.util.Collection;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +23,6 @@ enum Said {
     private static final Pattern NO_ERROR =
             Pattern.compile("|0|none|nil|null|undefined|no|na|noerr(or)?|errnone|false");
 
-    private static final Pattern NILS = Pattern.compile("nil|null|none|undefined");
-
     private static final Pattern DONES =
             Pattern.compile(
                     "ok(ay)?|s|success(ful)?|succeed(ed)?|commit(ted)?|applied|stored|created|updated|deleted|inserted|written|done|completed?|finished|returned|ack(ed)?|acknowledged|found|hit|pass(ed)?|true|yes");
@@ -42,20 +39,10 @@ enum Said {
     private static final Pattern FAILURES =
             Pattern.compile("f|fail(ed|ure)?|refused|denied|false|no|nok|notok");
 
-    private static final Pattern NOTHING =
-            Pattern.compile(
-                    "(err|key|no|queue|stack|is)*(nokey|notfound|nosuchkey|notexists?|nonexistent|doesnotexist|keymissing|missing|absent|nonode|norows|redisnil|empty|suchelement)(queue|stack)?(error|exception)?");
-
     /// Parts of usual errors, none of which says whether the operation happened.
     private static final Pattern ERROR =
             Pattern.compile(
                     "^ko$|err|fail|exce|time|refus|reject|deni|avail|abort|lost|unkn|info|indet|maybe|pend|not|cancel|inter|clos|broke|reset|conn|retr|busy|leader|eof|dead|down|crash|panic|reach|limit|ambig|expire|dropp|bad|invalid|exhaust|loss|range|impl|auth");
-
-    /// Whether an answer is a word for nothing, as `(nil)` in Redis, `null` or `not found`.
-    static boolean isNothing(@Nullable Object answer) {
-        return answer instanceof String text
-                && (NILS.matcher(plain(text)).matches() || NOTHING.matcher(plain(text)).matches());
-    }
 
     /// Reads a field that says how it went: a word, a boolean, or the number of a status as in HTTP.
     static Said status(@Nullable Object status) {
@@ -66,7 +53,7 @@ enum Said {
             case String text when text.matches("\\d{1,3}(\\s.*)?") ->
                     code(Long.parseLong(text.replaceAll("\\s.*", "")));
             case String text -> {
-                String word = plain(text);
+                String word = Vocabulary.plain(text);
                 if (text.isBlank()) {
                     yield DONE;
                 }
@@ -82,7 +69,7 @@ enum Said {
     static Said flag(String name, @Nullable Object value) {
         if (!(value instanceof Boolean set)) {
             boolean state = name.equals("state") && value instanceof String;
-            return state ? word(plain(String.valueOf(value))) : UNCLEAR;
+            return state ? word(Vocabulary.plain(String.valueOf(value))) : UNCLEAR;
         }
         return switch (name) {
             case "failed", "aborted", "rejected", "refused", "conflict" -> set ? REFUSED : DONE;
@@ -102,7 +89,7 @@ enum Said {
             case Map<?, ?> details -> details.isEmpty() ? DONE : UNKNOWN;
             case Collection<?> several -> several.isEmpty() ? DONE : UNKNOWN;
             default -> {
-                String word = plain(error.toString());
+                String word = Vocabulary.plain(error.toString());
                 Said known = NO_ERROR.matcher(word).matches() ? DONE : word(word);
                 boolean sentence = error.toString().strip().contains(" ");
                 boolean usual = sentence || ERROR.matcher(word).find();
@@ -118,8 +105,10 @@ enum Said {
         if (REFUSALS.matcher(word).matches()) {
             return REFUSED;
         }
-        boolean mismatch = MISMATCHES.matcher(word).matches();
-        return mismatch ? MISMATCH : NOTHING.matcher(word).matches() ? ABSENT : UNCLEAR;
+        if (MISMATCHES.matcher(word).matches()) {
+            return MISMATCH;
+        }
+        return WordsForNothing.isNotFound(word) ? ABSENT : UNCLEAR;
     }
 
     /// Reads a status of HTTP or, up to 16, of gRPC. Only a 1 may also mean success, so it is neither.
@@ -134,11 +123,12 @@ enum Said {
             // range, not implemented, not authenticated.
             case 3, 6, 7, 9, 10, 11, 12, 16 -> REFUSED;
             case 2, 4, 8, 13, 14, 15, 408 -> UNKNOWN;
-            default -> status / 100 == 4 ? REFUSED : status / 100 == 5 ? UNKNOWN : UNCLEAR;
+            default ->
+                    switch (Math.clamp(status / 100, 0, 9)) {
+                        case 4 -> REFUSED;
+                        case 5 -> UNKNOWN;
+                        default -> UNCLEAR;
+                    };
         };
-    }
-
-    private static String plain(String text) {
-        return text.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
     }
 }

@@ -241,7 +241,7 @@ final class Spellings {
         if (written.get(value)) {
             return value;
         }
-        if (reads && Said.isNothing(seen)) {
+        if (reads && WordsForNothing.isNothing(seen)) {
             nothing = true;
             return values.of(columns.nothing);
         }

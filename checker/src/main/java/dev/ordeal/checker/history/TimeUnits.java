@@ -17,7 +17,7 @@ public enum TimeUnits {
     SECONDS("s", 1_000_000_000, "sec|secs|seconds");
 
     /// A unit at the end of a field's name, as in `start_ms`.
-    static final String SUFFIX =
+    public static final String SUFFIX =
             Stream.of(values()).map(unit -> unit.words).collect(joining("|", "([_-]?(", "))?"));
 
     private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(ns|us|ms|s|m|h)");
@@ -40,7 +40,7 @@ public enum TimeUnits {
         return label;
     }
 
-    long nanos() {
+    public long nanos() {
         return nanos;
     }
 
@@ -49,7 +49,7 @@ public enum TimeUnits {
     }
 
     /// The unit at the end of a field's name.
-    static Optional<TimeUnits> inName(String field) {
+    public static Optional<TimeUnits> inName(String field) {
         String name = field.toLowerCase(Locale.ROOT);
         return Stream.of(values())
                 .filter(unit -> name.matches(".*(" + unit.words + ")"))

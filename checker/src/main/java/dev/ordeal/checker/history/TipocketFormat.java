@@ -16,7 +16,7 @@ record TipocketFormat(String name) implements HistoryFormat {
     @Override
     public History read(Path file, Import how) throws IOException {
         Operations words = new Operations(how);
-        JepsenEvents events = new JepsenEvents(how, Clock.of(file, how));
+        JepsenEvents events = new JepsenEvents(how, FileClock.of(file, how));
         Map<Object, Operations.Request> open = new HashMap<>();
         JsonObjects.read(
                 file,

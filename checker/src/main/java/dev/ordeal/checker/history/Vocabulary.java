@@ -43,7 +43,8 @@ public record Vocabulary(Map<String, Denial> operations, Map<String, String> syn
                 .collect(toSet());
     }
 
-    static String plain(String name) {
+    /// A name in lower case, with only its letters and digits.
+    public static String plain(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
     }
 }

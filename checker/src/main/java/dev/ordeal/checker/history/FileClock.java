@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param field with the time
 /// @param unitNanos 0 if the times are texts
-record Clock(String field, long unitNanos, long originNanos, List<String> notes) {
+public record FileClock(String field, long unitNanos, long originNanos, List<String> notes) {
     /// Times that begin later than this have another origin than the history.
     private static final long MAX_START_NANOS = 3_600_000_000_000L;
 
@@ -43,7 +43,7 @@ record Clock(String field, long unitNanos, long originNanos, List<String> notes)
                             .formatted("(@?timestamp|time|ts|t)" + TimeUnits.SUFFIX));
 
     /// Makes a clock for a file whose events have a field with their time: `time`, or else the first other usual name.
-    static Clock of(Path file, Import how) throws IOException {
+    public static FileClock of(Path file, Import how) throws IOException {
         String head = Histories.head(file);
         Map<String, List<Object>> times = new LinkedHashMap<>();
         Matcher matcher = FIELD.matcher(head);
@@ -57,21 +57,21 @@ record Clock(String field, long unitNanos, long originNanos, List<String> notes)
                 times.containsKey(TIME) ? TIME : times.keySet().stream().findFirst().orElse(TIME);
         TimeUnits unit = how.unit() == null ? TimeUnits.inName(field).orElse(null) : how.unit();
         try {
-            Clock clock = of(times.getOrDefault(field, List.of()), unit);
-            return new Clock(field, clock.unitNanos, clock.originNanos, clock.notes);
+            FileClock clock = of(times.getOrDefault(field, List.of()), unit);
+            return new FileClock(field, clock.unitNanos, clock.originNanos, clock.notes);
         } catch (HistoryFormatException e) {
             // The reader of that line will report the problem with its number.
-            return new Clock(field, 1, 0, List.of());
+            return new FileClock(field, 1, 0, List.of());
         }
     }
 
     /// Makes a clock for these times, which are the first ones of a history, or all.
-    static Clock of(List<?> times, @Nullable TimeUnits given) {
+    public static FileClock of(List<?> times, @Nullable TimeUnits given) {
         if (times.isEmpty()) {
-            return new Clock(TIME, 1, 0, List.of());
+            return new FileClock(TIME, 1, 0, List.of());
         }
         if (times.getFirst() instanceof String text) {
-            return new Clock(TIME, 0, instant(text), List.of("times count from " + text));
+            return new FileClock(TIME, 0, instant(text), List.of("times count from " + text));
         }
         List<BigDecimal> numbers =
                 times.stream()
@@ -86,12 +86,12 @@ record Clock(String field, long unitNanos, long originNanos, List<String> notes)
         long unit = (given == null ? guessed(numbers, earliest, notes) : given).nanos();
         long start = nanos(earliest, unit);
         if (start >= 0 && start <= MAX_START_NANOS) {
-            return new Clock(TIME, unit, 0, notes);
+            return new FileClock(TIME, unit, 0, notes);
         }
         boolean since1970 = start > 1_000_000_000_000_000_000L;
         String date = since1970 ? " (" + Instant.EPOCH.plusNanos(start) + ")" : "";
         notes.add("times count from the first, " + earliest.toPlainString() + date);
-        return new Clock(TIME, unit, start, notes);
+        return new FileClock(TIME, unit, start, notes);
     }
 
     private static TimeUnits guessed(
@@ -146,12 +146,12 @@ record Clock(String field, long unitNanos, long originNanos, List<String> notes)
     }
 
     /// Converts a number in quotes to a number; other texts are returned unchanged.
-    static Object number(String text) {
+    public static Object number(String text) {
         return Numbers.parse(text.strip()).map(Object.class::cast).orElse(text);
     }
 
     /// Converts a number or a text to a time.
-    long at(Object said) {
+    public long at(Object said) {
         return switch (said instanceof String text ? number(text) : said) {
             case Long whole -> at((long) whole);
             case String text -> instant(text) - originNanos;
@@ -175,7 +175,7 @@ record Clock(String field, long unitNanos, long originNanos, List<String> notes)
     }
 
     /// Converts a field such as `latency_ms`, whose unit is that of the times if its name has none.
-    long duration(Map.Entry<String, @Nullable Object> field) {
+    public long duration(Map.Entry<String, @Nullable Object> field) {
         Optional<BigDecimal> said = TimeUnits.nanos(String.valueOf(field.getValue()));
         if (said.isPresent()) {
             return nanos(said.get(), 1);
