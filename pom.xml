@@ -35,6 +35,7 @@
   <modules>
     <module>checker</module>
     <module>virtual</module>
+    <module>formats</module>
     <module>nemesis</module>
     <module>systems</module>
     <module>record</module>
@@ -132,6 +133,11 @@
       <dependency>
         <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-checker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>ordeal-formats</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -39,6 +39,11 @@
       </dependency>
       <dependency>
         <groupId>dev.ordeal</groupId>
+        <artifactId>ordeal-formats</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-virtual</artifactId>
         <version>${project.version}</version>
       </dependency>

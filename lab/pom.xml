@@ -23,6 +23,11 @@
       <artifactId>ordeal-checker</artifactId>
     </dependency>
     <dependency>
+      <!-- Early in the class path: the archive of the launcher has the JVM check each jar up to the last one that it has classes of. -->
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-formats</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-node</artifactId>
     </dependency>

@@ -35,6 +35,7 @@ final class ArchitectureTest {
     private static final List<String> MODULES =
             List.of(
                     "checker",
+                    "formats",
                     "virtual",
                     "nemesis",
                     "systems",
@@ -111,6 +112,10 @@ final class ArchitectureTest {
         }
         modules.whereLayer("checker")
                 .mayNotAccessAnyLayer()
+                .whereLayer("formats")
+                .mayOnlyAccessLayers("checker")
+                .whereLayer("formats")
+                .mayNotBeAccessedByAnyLayer()
                 .whereLayer("node")
                 .mayNotAccessAnyLayer()
                 .whereLayer("virtual")

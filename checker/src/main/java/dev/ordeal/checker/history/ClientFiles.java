@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,19 +68,19 @@ public final class ClientFiles {
     private record Clients(Set<Object> names, Set<Object> keys, BigDecimal first, BigDecimal last) {
         /// Null for a file that is no list of operations with times.
         static @Nullable Clients of(Path file) {
-            Operations words = new Operations(Import.USUAL);
+            var origins = Formats.FOREIGN.origins();
             Set<Object> names = new HashSet<>();
             Set<Object> keys = new HashSet<>();
             List<BigDecimal> times = new ArrayList<>();
             JsonObjects.Sink sink =
                     (line, object) -> {
-                        Map<String, @Nullable Object> fields = Operations.plain(object);
-                        Object client = words.client(fields);
-                        Object time = words.time(fields);
+                        ForeignFormats.Origin origin = origins.apply(object);
+                        Object client = origin.client();
+                        Object time = origin.time();
                         if (client != null) {
                             names.add(String.valueOf(client));
                         }
-                        keys.add(String.valueOf(words.key(fields)));
+                        keys.add(String.valueOf(origin.key()));
                         if (time != null) {
                             times.add(FileClock.absolute(time));
                         }

@@ -5,37 +5,41 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
-/// The list of formats of histories.
+/// The list of formats of histories. All but [#JSONL] need `dev.ordeal:ordeal-formats` on the class path.
 public final class Formats {
     /// One JSON object in each line, as our own runs write it.
-    public static final HistoryFormat JSONL = new JsonFormat("jsonl", true);
+    public static final HistoryFormat JSONL = new JsonlFormat("jsonl");
 
     /// Jepsen's `history.edn` and Knossos's test data: a vector of maps, or a map in each line.
-    public static final HistoryFormat JEPSEN_EDN = new EdnFormat("jepsen-edn", false);
+    public static final HistoryFormat JEPSEN_EDN = new ForeignFormat("jepsen-edn");
 
     /// Jepsen's operations as JSON: an array, or an object in each line.
-    public static final HistoryFormat JEPSEN_JSON = new JsonFormat("jepsen-json", false);
+    public static final HistoryFormat JEPSEN_JSON = new ForeignFormat("jepsen-json");
 
     /// Lines of Jepsen's log, `INFO  jepsen.util - 0 :invoke :read nil`, as in Porcupine's etcd data.
-    public static final HistoryFormat JEPSEN_LOG = new LogFormat("jepsen-log", true);
+    public static final HistoryFormat JEPSEN_LOG = new ForeignFormat("jepsen-log");
 
     /// Jepsen's `history.txt`: process, type, function, value and error, one operation in each line.
-    public static final HistoryFormat JEPSEN_TXT = new LogFormat("jepsen-txt", false);
+    public static final HistoryFormat JEPSEN_TXT = new ForeignFormat("jepsen-txt");
 
     /// Porcupine's key/value data: one EDN map with `:key` in each line.
-    public static final HistoryFormat PORCUPINE_KV = new EdnFormat("porcupine-kv", true);
+    public static final HistoryFormat PORCUPINE_KV = new ForeignFormat("porcupine-kv");
 
     /// One JSON object for each operation, with the times of its call and its return.
-    public static final HistoryFormat OPERATIONS = new OperationsFormat("operations");
+    public static final HistoryFormat OPERATIONS = new ForeignFormat("operations");
 
     /// The `operations.json` of etcd's robustness tests.
-    public static final HistoryFormat ETCD = new EtcdFormat("etcd");
+    public static final HistoryFormat ETCD = new ForeignFormat("etcd");
 
     /// TiPocket's `history.log`: a JSON object for each `call` and `return`.
-    public static final HistoryFormat TIPOCKET = new TipocketFormat("tipocket");
+    public static final HistoryFormat TIPOCKET = new ForeignFormat("tipocket");
 
-    /// In the order in which they try to recognize a file.
-    private static final List<HistoryFormat> OURS =
+    static final ForeignFormats FOREIGN =
+            ServiceLoader.load(ForeignFormats.class, Formats.class.getClassLoader())
+                    .findFirst()
+                    .orElseGet(NoForeignFormats::new);
+
+    private static final List<HistoryFormat> CONSTANTS =
             List.of(
                     PORCUPINE_KV,
                     ETCD,
@@ -53,7 +57,17 @@ public final class Formats {
     public static List<HistoryFormat> all() {
         var others =
                 ServiceLoader.load(HistoryFormat.class).stream().map(ServiceLoader.Provider::get);
-        return Stream.concat(others, OURS.stream()).toList();
+        return Stream.concat(others, FOREIGN.formats().stream().map(Formats::constant)).toList();
+    }
+
+    /// The constant for a format, if it has one: callers compare what was recognized with it.
+    private static HistoryFormat constant(HistoryFormat format) {
+        for (HistoryFormat constant : CONSTANTS) {
+            if (constant.name().equals(format.name())) {
+                return constant;
+            }
+        }
+        return format;
     }
 
     public static Optional<HistoryFormat> named(String name) {

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.RandomAccessFile;
 import java.io.Reader;
+import java.io.StringReader;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -115,10 +117,18 @@ public final class Histories {
                     "is binary and no history: unpack it if it is compressed");
         }
         Beginning beginning = Beginning.of(head);
+        boolean needsAnotherJar =
+                Formats.FOREIGN instanceof NoForeignFormats && !NoForeignFormats.isOurs(beginning);
         for (HistoryFormat format : Formats.all()) {
-            if (format.recognizes(beginning)) {
+            if (format.recognizes(beginning)
+                    && !(needsAnotherJar && format.equals(Formats.JSONL))) {
                 return format;
             }
+        }
+        if (Formats.FOREIGN instanceof NoForeignFormats) {
+            throw new HistoryFormatException(
+                    "is not in Ordeal's own format (jsonl): for those of Jepsen, Porcupine, etcd and TiPocket, and for tables, "
+                            + NoForeignFormats.ADVICE);
         }
         throw new HistoryFormatException(
                 1,
@@ -155,10 +165,21 @@ public final class Histories {
                 head.append(some, 0, read);
                 line |= head.indexOf("\n", head.length() - read) >= 0;
             }
-            return Table.asObjects(head.toString());
+            return tableAsObjects(head.toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// The same text, but if it is a table, as JSON objects.
+    private static String tableAsObjects(String text) throws IOException {
+        String header = Formats.FOREIGN.tableHeader(text);
+        if (header.isEmpty()) {
+            return text;
+        }
+        StringWriter objects = new StringWriter();
+        Formats.FOREIGN.writeRows(new BufferedReader(new StringReader(text)), header, objects);
+        return objects.toString();
     }
 
     /// Opens a file in UTF-8 for a [HistoryFormat], behind its byte order mark.

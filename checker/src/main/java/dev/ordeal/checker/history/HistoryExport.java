@@ -1,19 +1,9 @@
 package dev.ordeal.checker.history;
 
-import static java.util.stream.Collectors.joining;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Writes whole histories in the order of ranks. When calls with an unknown outcome ended is not known, so these ends are last.
 public final class HistoryExport {
@@ -59,67 +49,5 @@ public final class HistoryExport {
     public static Object process(Operation operation) {
         String process = operation.process();
         return process.matches("\\d{1,18}") ? (Object) Long.valueOf(process) : process;
-    }
-
-    static void edn(History history, Path file) {
-        try (Writer out = Files.newBufferedWriter(file)) {
-            Edn edn = new Edn(out, history.timed());
-            replay(history, edn::operation, edn::nemesis);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static final class Edn {
-        private final Writer out;
-        private final boolean timed;
-        private long index;
-
-        Edn(Writer out, boolean timed) {
-            this.out = out;
-            this.timed = timed;
-        }
-
-        void operation(long nanos, String type, Operation it) {
-            boolean ok = type.equals("ok");
-            Object value =
-                    ok && it.result() instanceof Result.Value(Object seen) ? seen : it.argument();
-            Object pair = it.key() == null ? value : Arrays.asList(it.key(), value);
-            String error = type.equals("invoke") ? null : it.error();
-            String why = error == null ? "" : ", :error " + printed(error);
-            line(nanos, process(it), type, it.f(), printed(pair) + why);
-        }
-
-        void nemesis(NemesisEvent event) {
-            String value = printed(NemesisCodec.value(event));
-            line(event.timeNanos(), ":nemesis", "info", NemesisCodec.f(event), value);
-        }
-
-        private void line(long nanos, Object process, String type, String f, String value) {
-            try {
-                out.append("{:index " + index++ + (timed ? ", :time " + nanos : ""))
-                        .append(", :process " + process + ", :type :" + type + ", :f :" + f)
-                        .append(", :value " + value + "}\n");
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-    }
-
-    private static String printed(@Nullable Object value) {
-        return switch (value) {
-            case null -> "nil";
-            case String text -> {
-                String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"");
-                yield '"' + escaped.replace("\n", "\\n") + '"';
-            }
-            case List<?> list ->
-                    list.stream().map(HistoryExport::printed).collect(joining(" ", "[", "]"));
-            case Map<?, ?> map ->
-                    map.entrySet().stream()
-                            .map(entry -> ":" + entry.getKey() + " " + printed(entry.getValue()))
-                            .collect(joining(", ", "{", "}"));
-            default -> value.toString();
-        };
     }
 }

@@ -122,19 +122,19 @@ record PlainFile(Path path, boolean copied) implements AutoCloseable {
         });
     }
 
-    /// The rows of a [Table] as JSON objects, or the same file.
+    /// The rows of a table as JSON objects, or the same file.
     PlainFile asObjects() throws IOException {
-        String names;
+        String header;
         try (BufferedReader in = Histories.reader(path)) {
             char[] head = new char[CHUNK];
-            names = Table.names(new String(head, 0, Math.max(0, in.read(head))));
+            header = Formats.FOREIGN.tableHeader(new String(head, 0, Math.max(0, in.read(head))));
         }
-        return names.isEmpty()
+        return header.isEmpty()
                 ? new PlainFile(path, false)
                 : copy(out -> {
                     try (BufferedReader in = Histories.reader(path);
                             Writer objects = new OutputStreamWriter(out, StandardCharsets.UTF_8)) {
-                        Table.write(in, names, objects);
+                        Formats.FOREIGN.writeRows(in, header, objects);
                     }
                 });
     }

@@ -1,4 +1,4 @@
-/// Histories of clients' operations: columnar in memory, with readers and writers for several file formats. Start reading at
+/// Histories of clients' operations: columnar in memory, with the reader and writer of our own format, and what those of other formats share. Start reading at
 /// [History]. [Histories] reads files, and [HistoryWriter] writes those of our own runs.
 @NullMarked
 package dev.ordeal.checker.history;

@@ -1,8 +1,12 @@
-package dev.ordeal.checker;
+package dev.ordeal.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checker.Expectations;
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.Start;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;

@@ -1,5 +1,13 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
+import dev.ordeal.checker.history.Beginning;
+import dev.ordeal.checker.history.FileClock;
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.HistoryFormat;
+import dev.ordeal.checker.history.HistoryFormatException;
+import dev.ordeal.checker.history.Import;
+import dev.ordeal.checker.history.JepsenEvents;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;

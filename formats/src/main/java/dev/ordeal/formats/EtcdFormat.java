@@ -1,5 +1,14 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
+import dev.ordeal.checker.history.Beginning;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.HistoryBuilder;
+import dev.ordeal.checker.history.HistoryFormat;
+import dev.ordeal.checker.history.HistoryFormatException;
+import dev.ordeal.checker.history.Import;
+import dev.ordeal.checker.history.JsonObjects;
+import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.history.TimeUnits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

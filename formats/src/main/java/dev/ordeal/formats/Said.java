@@ -1,5 +1,7 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
+import dev.ordeal.checker.history.Vocabulary;
+import dev.ordeal.checker.history.WordsForNothing;
 import java.util.Collection;
 import java.util.Map;
 import java.util.regex.Pattern;

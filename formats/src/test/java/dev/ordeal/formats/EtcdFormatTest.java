@@ -1,8 +1,11 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.history.Formats;
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.Decision;
 import dev.ordeal.checker.linear.Linearizability;
 import dev.ordeal.checker.model.Models;

@@ -1,5 +1,8 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
+import dev.ordeal.checker.history.HistoryFormatException;
+import dev.ordeal.checker.history.JsonObjects;
+import dev.ordeal.checker.history.Numbers;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.Reader;

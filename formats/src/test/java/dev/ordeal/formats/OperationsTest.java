@@ -1,8 +1,16 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.HistoryFormatException;
+import dev.ordeal.checker.history.Import;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.history.TimeUnits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,9 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

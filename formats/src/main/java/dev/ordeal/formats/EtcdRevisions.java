@@ -1,6 +1,6 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
-import dev.ordeal.checker.history.EtcdFormat.Request;
+import dev.ordeal.formats.EtcdFormat.Request;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,13 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
+import dev.ordeal.checker.history.Beginning;
+import dev.ordeal.checker.history.Denial;
+import dev.ordeal.checker.history.FileClock;
+import dev.ordeal.checker.history.HistoryFormatException;
+import dev.ordeal.checker.history.Import;
+import dev.ordeal.checker.history.OperationNames;
+import dev.ordeal.checker.history.TimeUnits;
+import dev.ordeal.checker.history.Vocabulary;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

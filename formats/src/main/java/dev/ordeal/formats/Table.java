@@ -1,12 +1,11 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.ordeal.checker.history.JsonObjects;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.StringReader;
-import java.io.StringWriter;
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -76,16 +75,6 @@ final class Table {
     private static List<String> cells(String line) {
         String[] cells = line.replace("\"", "").split("[,;\\t]", -1);
         return Stream.of(cells).map(String::strip).toList();
-    }
-
-    /// The same text, but if it is a table, as JSON objects.
-    static String asObjects(String text) throws IOException {
-        String names = names(text);
-        StringWriter objects = new StringWriter();
-        if (!names.isEmpty()) {
-            write(new BufferedReader(new StringReader(text)), names, objects);
-        }
-        return names.isEmpty() ? text : objects.toString();
     }
 
     /// @param names what [#names] returned

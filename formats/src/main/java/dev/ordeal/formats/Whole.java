@@ -1,4 +1,4 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,16 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
-import dev.ordeal.checker.history.Operations.Request;
-import dev.ordeal.checker.history.Operations.Response;
+import dev.ordeal.checker.history.Beginning;
+import dev.ordeal.checker.history.FileClock;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.HistoryFormat;
+import dev.ordeal.checker.history.HistoryFormatException;
+import dev.ordeal.checker.history.Import;
+import dev.ordeal.checker.history.JepsenEvents;
+import dev.ordeal.checker.history.JsonObjects;
+import dev.ordeal.checker.history.TimeUnits;
+import dev.ordeal.formats.Operations.Request;
+import dev.ordeal.formats.Operations.Response;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,20 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checker.history.Formats;
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.HistoryFormat;
+import dev.ordeal.checker.history.HistoryFormatException;
+import dev.ordeal.checker.history.HistoryWriter;
+import dev.ordeal.checker.history.Import;
+import dev.ordeal.checker.history.NemesisCodec;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.Result;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

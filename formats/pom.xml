@@ -1,0 +1,30 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.ordeal</groupId>
+    <artifactId>ordeal</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>ordeal-formats</artifactId>
+  <name>Ordeal: formats</name>
+  <description>Reads the histories of other tools: Jepsen, Porcupine, etcd's tests, TiPocket, and tables.</description>
+
+  <properties>
+    <ordeal.module>dev.ordeal.formats</ordeal.module>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-checker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+  </dependencies>
+</project>
