@@ -15,7 +15,7 @@ record JepsenJsonFormat(String name) implements HistoryFormat {
     @Override
     public boolean recognizes(Beginning file) {
         return (file.fits("\\[\\s*\\{\\s*\".*") || JsonObjects.isWrapped(file.text()))
-                && !Operations.recognized(file);
+                && !Envelope.recognized(file);
     }
 
     @Override

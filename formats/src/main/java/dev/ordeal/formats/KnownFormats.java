@@ -40,10 +40,11 @@ public final class KnownFormats implements ForeignFormats {
 
     @Override
     public Function<Map<String, @Nullable Object>, Origin> origins() {
+        Envelope envelope = new Envelope();
         Operations words = new Operations(Import.USUAL);
         return object -> {
-            Map<String, @Nullable Object> fields = Operations.plain(object);
-            return new Origin(words.client(fields), words.key(fields), words.time(fields));
+            Map<String, @Nullable Object> fields = FieldNames.plain(object);
+            return new Origin(envelope.client(fields), words.key(fields), envelope.time(fields));
         };
     }
 }

@@ -1,13 +1,10 @@
 package dev.ordeal.formats;
 
-import dev.ordeal.checker.history.Beginning;
 import dev.ordeal.checker.history.Denial;
 import dev.ordeal.checker.history.FileClock;
 import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.checker.history.Import;
 import dev.ordeal.checker.history.OperationNames;
-import dev.ordeal.checker.history.TimeUnits;
-import dev.ordeal.checker.history.Vocabulary;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,44 +14,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads operations with various field names: Porcupine's `ClientId`, `Input`, `Call`, `Output`, `Return`, the requests and
-/// responses of etcd and TiPocket, or `client`, `op`, `key`, `value`, `start`, `end`, `result`.
+/// Reads what was asked and answered, where a file has the objects of somebody's own client: `op`, `key`, `value`, `result`, or
+/// Porcupine's `Input` and `Output`. Who asked and when is declared by each format.
 final class Operations {
     // The names of fields and the words in them, as regular expressions.
-    private static final String CLIENT =
-            "(client|process|worker|thread|session)(id|name|num(ber)?)?|proc|vu";
-
-    /// Whoever opened a connection, where no field says which client it was.
-    private static final String CONNECTION = "(conn(ection)?|user)(id|name|num(ber)?)?";
-
-    private static final String MOMENT = "[_-]?(time|timestamp|ts|at)";
-    private static final String CALL =
-            "((t|ts|time)[_-]?)?(call(ed)?|start(ed)?|begin|began|invoked?|invocation)(%s)?%s"
-                    .formatted(MOMENT, TimeUnits.SUFFIX);
-    private static final String RETURN =
-            "((t|ts|time)[_-]?)?((return|end|finish)(ed)?|stop(ped)?|completed?|completion)(%1$s)?%2$s"
-                    .formatted(MOMENT, TimeUnits.SUFFIX);
-
-    /// The times of requests and responses, in files without the ones above: log shippers add such fields, too.
-    private static final String SENT =
-            "(sent|req(uest)?|issued|submitted)%s%s|t[_-]?0".formatted(MOMENT, TimeUnits.SUFFIX);
-
-    private static final String RECEIVED =
-            "(received|recv|resp(onse)?|answered)%s%s|t[_-]?1".formatted(MOMENT, TimeUnits.SUFFIX);
-
-    private static final String DURATION =
-            "(duration|latency|elapsed|took|rtt|resp(onse)?[_-]?time)" + TimeUnits.SUFFIX;
-
-    /// The only time of an operation: nobody knows whether it is that of its call or of its return.
-    private static final String STAMP = "time(stamp)?|ts";
-
     private static final String F = "f|op|operation|type|kind|method|action|function";
 
     /// Its name where no field is called so.
@@ -88,37 +56,11 @@ final class Operations {
     private static final String COUNTS =
             "increment|decrement|add|add-and-get|acquire|lock|send|generate";
 
-    /// All fields that are read, but for those that say what came of the operation.
-    private static final String KNOWN =
-            "time|index|"
-                    + String.join(
-                            "|",
-                            CLIENT,
-                            F,
-                            KEY,
-                            VALUE,
-                            EXPECTED,
-                            NEW,
-                            TOKEN,
-                            TRANSFER,
-                            INPUT,
-                            OUTPUT,
-                            CALL,
-                            RETURN,
-                            SENT,
-                            RECEIVED,
-                            DURATION,
-                            STAMP,
-                            CONNECTION,
-                            COMMAND);
+    /// The fields that say what was asked and answered.
+    static final String CONTENT =
+            String.join("|", F, COMMAND, KEY, VALUE, EXPECTED, NEW, TOKEN, TRANSFER, INPUT, OUTPUT);
 
-    private static final Pattern FIELDS =
-            Pattern.compile(
-                    "(?is)[\\[{]((?=.*\"(%1$s|%2$s)\"\\s*:)(?=.*\"(%3$s|%4$s|%5$s)\"\\s*:)|(?=.*\"(%3$s|%6$s)\"\\s*:)(?=.*\"(%5$s)\"\\s*:)).*"
-                            .formatted(CALL, SENT, RETURN, RECEIVED, DURATION, STAMP));
-
-    private static final String CALL_LINE = "(?s).*\"type\"\\s*:\\s*\"invoke\".*";
-
+    private final FieldNames fieldNames = new FieldNames();
     private final OperationNames names;
 
     /// Whether a value and its version are one, as in [dev.ordeal.checker.model.VersionedPut].
@@ -141,27 +83,15 @@ final class Operations {
     /// Errors of which nobody knows what they mean, with their first lines.
     private final Map<String, Long> unclear = new LinkedHashMap<>();
 
-    /// By pattern: whether each name fits, because every object has the same names.
-    private final Map<String, Map<String, Boolean>> matched = new HashMap<>();
-
     Operations(Import how) {
         this.names = new OperationNames(how);
         this.versioned = how.model().equals("versioned-put");
         this.nothing = how.nothing();
     }
 
-    /// Whether a file begins with objects that have the times of a call and a return.
-    static boolean recognized(Beginning file) {
-        return FIELDS.matcher(file.text()).matches() && !file.text().matches(CALL_LINE);
-    }
-
-    /// Whether these are the names of columns of which one says what was done, and another when.
-    static boolean isTable(List<String> columns) {
-        Set<String> names = new HashSet<>();
-        columns.forEach(column -> names.add(Vocabulary.plain(column)));
-        String time = String.join("|", CALL, SENT, RETURN, "time(stamp)?|ts");
-        return names.stream().anyMatch(name -> name.matches(F + "|label|" + COMMAND))
-                && names.stream().anyMatch(name -> name.matches(time));
+    /// Whether a column with this name says what was done.
+    static boolean namesTheOperation(String column) {
+        return column.matches(F + "|label|" + COMMAND);
     }
 
     /// The request of an operation; without a value if it asks for one.
@@ -189,143 +119,63 @@ final class Operations {
         return event;
     }
 
-    /// Makes the names of fields lower-case, without underscores and hyphens. Whoever delivers objects adds names with `_` or `@`.
-    static Map<String, @Nullable Object> plain(Map<?, ?> object) {
-        Map<String, @Nullable Object> plain = new LinkedHashMap<>();
-        object.forEach((field, value) -> {
-            String name = String.valueOf(field);
-            if (!name.startsWith("_") && !name.startsWith("@")) {
-                plain.put(name.toLowerCase(Locale.ROOT).replaceAll("[_-]", ""), value);
-            }
-        });
-        if (plain.get("type") instanceof String type && type.matches("ok|fail|info")) {
-            plain.put("status", plain.remove("type"));
-        }
-        return plain;
-    }
-
-    private boolean matches(String name, String pattern) {
-        return matched.computeIfAbsent(pattern, first -> new HashMap<>())
-                .computeIfAbsent(name, unseen -> name.matches(pattern));
-    }
-
-    private Optional<Map.Entry<String, @Nullable Object>> field(
-            Map<String, @Nullable Object> fields, String pattern) {
-        return fields.entrySet().stream()
-                .filter(field -> matches(field.getKey(), pattern) && field.getValue() != null)
-                .findFirst();
-    }
-
-    private @Nullable Object first(Map<String, @Nullable Object> fields, String pattern) {
-        return field(fields, pattern).map(Map.Entry::getValue).orElse(null);
-    }
-
-    private boolean has(Map<String, @Nullable Object> fields, String pattern) {
-        return fields.keySet().stream().anyMatch(name -> matches(name, pattern));
-    }
-
-    @Nullable Object client(Map<String, @Nullable Object> fields) {
-        return first(fields, has(fields, CLIENT) ? CLIENT : CONNECTION);
-    }
-
-    private Optional<Map.Entry<String, @Nullable Object>> called(
-            Map<String, @Nullable Object> fields) {
-        return field(fields, CALL).or(() -> field(fields, SENT));
-    }
-
-    @Nullable Object call(Map<String, @Nullable Object> fields) {
-        return called(fields).map(Map.Entry::getValue).orElse(null);
-    }
-
     @Nullable Object key(Map<String, @Nullable Object> fields) {
-        Object input = first(fields, INPUT);
-        return first(input instanceof Map<?, ?> map ? plain(map) : fields, KEY);
+        Object input = fieldNames.first(fields, INPUT);
+        return fieldNames.first(
+                input instanceof Map<?, ?> map ? FieldNames.plain(map) : fields, KEY);
     }
 
-    /// The time of an event, or of the call of a whole operation.
-    @Nullable Object time(Map<String, @Nullable Object> fields) {
-        Object call = call(fields);
-        return call == null ? first(fields, "time(stamp)?|ts|t") : call;
-    }
-
-    /// A response time that is before the call is a duration.
-    @Nullable Object returned(Map<String, @Nullable Object> fields) {
-        if (has(fields, RETURN)) {
-            return first(fields, RETURN);
-        }
-        Object received = first(fields, RECEIVED);
-        boolean duration =
-                received instanceof Number took
-                        && has(fields, DURATION)
-                        && (!(call(fields) instanceof Number call)
-                                || took.doubleValue() < call.doubleValue());
-        return duration ? null : received;
-    }
-
-    /// The time of an operation of which it is unknown whether it began or ended then; null where that is known.
-    @Nullable Object stamp(Map<String, @Nullable Object> fields) {
-        boolean clear = call(fields) != null || returned(fields) != null;
-        return clear || !has(fields, DURATION) ? null : first(fields, STAMP);
-    }
-
-    /// The field that says how long an operation took, in files that have only the time of its call or of its return.
-    Optional<Map.Entry<String, @Nullable Object>> duration(Map<String, @Nullable Object> fields) {
-        boolean both = call(fields) != null && returned(fields) != null;
-        return both ? Optional.empty() : field(fields, DURATION);
-    }
-
-    /// The unit in the name of the field with the time of the call: `start_ms`.
-    @Nullable TimeUnits unit(Map<String, @Nullable Object> fields) {
-        return called(fields).flatMap(field -> TimeUnits.inName(field.getKey())).orElse(null);
-    }
-
-    /// Whether an object between the operations is none itself, but a remark or a fault: it has no times, and nothing that the model knows.
-    boolean isRemark(Map<String, @Nullable Object> fields) {
-        Object f = first(fields, has(fields, F) ? F : COMMAND);
-        return call(fields) == null
-                && returned(fields) == null
-                && first(fields, INPUT) == null
+    /// Whether an object asks for nothing that the model knows.
+    boolean asksNothing(Map<String, @Nullable Object> fields) {
+        Object f = fieldNames.first(fields, fieldNames.has(fields, F) ? F : COMMAND);
+        return fieldNames.first(fields, INPUT) == null
                 && (f == null || (f instanceof String name && names.isForeign(name)));
     }
 
     /// Reads the request from `input`, or from the object itself.
     Request request(Map<String, @Nullable Object> fields) {
-        Object input = first(fields, F) instanceof Map<?, ?> whole ? whole : first(fields, INPUT);
+        Object input =
+                fieldNames.first(fields, F) instanceof Map<?, ?> whole
+                        ? whole
+                        : fieldNames.first(fields, INPUT);
         Map<String, @Nullable Object> asked = new HashMap<>(fields);
         if (input instanceof Map<?, ?> map) {
             asked.values().remove(input);
-            asked.putAll(plain(map));
+            asked.putAll(FieldNames.plain(map));
             if (map.get("Type") instanceof String f && map.containsKey(capital(f))) {
                 // In etcd's format, the name of the operation is the key of its request.
                 return new Request(f, null, map.get(capital(f)));
             }
         }
-        String f = f(first(asked, has(asked, F) ? F : COMMAND));
+        String f = f(fieldNames.first(asked, fieldNames.has(asked, F) ? F : COMMAND));
         conditional |=
-                f.equals("put") && input instanceof Map<?, ?> map && has(plain(map), VERSION);
-        Object value = input == null || input instanceof Map ? first(asked, VALUE) : input;
-        if (f.equals("cas") && has(asked, EXPECTED) && !(value instanceof List)) {
-            Object replacement = has(asked, NEW) ? first(asked, NEW) : value;
-            value = Arrays.asList(first(asked, EXPECTED), replacement);
+                f.equals("put")
+                        && input instanceof Map<?, ?> map
+                        && fieldNames.has(FieldNames.plain(map), VERSION);
+        Object value =
+                input == null || input instanceof Map ? fieldNames.first(asked, VALUE) : input;
+        if (f.equals("cas") && fieldNames.has(asked, EXPECTED) && !(value instanceof List)) {
+            Object replacement = fieldNames.has(asked, NEW) ? fieldNames.first(asked, NEW) : value;
+            value = Arrays.asList(fieldNames.first(asked, EXPECTED), replacement);
         }
         if (f.equals("transfer") && value == null) {
             Map<String, @Nullable Object> order = new LinkedHashMap<>(asked);
-            order.keySet().removeIf(name -> !matches(name, TRANSFER));
+            order.keySet().removeIf(name -> !fieldNames.matches(name, TRANSFER));
             value = order;
         }
-        zeros |= matches(f, LOCKS) && Long.valueOf(0).equals(output(f, fields));
+        zeros |= fieldNames.matches(f, LOCKS) && Long.valueOf(0).equals(output(f, fields));
         // The value of a watch is the revision from which it watches.
         if (denial(f) == Denial.NOTHING && !f.equals("watch")) {
             value = null;
         } else if (value != null) {
             written.add(value);
         }
-        return new Request(f, first(asked, KEY), withVersion(value, asked));
+        return new Request(f, fieldNames.first(asked, KEY), withVersion(value, asked));
     }
 
     private @Nullable Object withVersion(
             @Nullable Object value, Map<String, @Nullable Object> fields) {
-        Object version = versioned && value != null ? first(fields, VERSION) : null;
+        Object version = versioned && value != null ? fieldNames.first(fields, VERSION) : null;
         return version == null ? value : List.of(value, version);
     }
 
@@ -352,11 +202,11 @@ final class Operations {
 
     /// The field `output`; a number also if it was written as a text, where the operation answers one.
     private @Nullable Object output(String f, Map<String, @Nullable Object> fields) {
-        Object output = first(fields, OUTPUT);
+        Object output = fieldNames.first(fields, OUTPUT);
         if (output instanceof Map<?, ?> rust && rust.size() == 1 && rust.containsKey("Ok")) {
             output = rust.get("Ok");
         }
-        return output instanceof String text && matches(f, COUNTS)
+        return output instanceof String text && fieldNames.matches(f, COUNTS)
                 ? FileClock.number(text)
                 : output;
     }
@@ -364,11 +214,11 @@ final class Operations {
     /// Reads the response from `output`, or for a read from the object itself.
     Response response(long line, Map<String, @Nullable Object> fields, Request request) {
         Object output = output(request.f, fields);
-        if (zeros && matches(request.f, LOCKS) && output instanceof Long number) {
+        if (zeros && fieldNames.matches(request.f, LOCKS) && output instanceof Long number) {
             output = number != 0;
         }
         Map<String, @Nullable Object> answered =
-                output instanceof Map<?, ?> map ? plain(map) : Map.of();
+                output instanceof Map<?, ?> map ? FieldNames.plain(map) : Map.of();
         Said said = said(line, answered, fields);
         boolean refused = false;
         if (said == Said.DONE && tells(request, output)) {
@@ -388,8 +238,8 @@ final class Operations {
                     refused
                             || said == Said.MISMATCH
                             || said == Said.ABSENT
-                            || Boolean.FALSE.equals(first(answered, COMPARED))
-                            || Boolean.FALSE.equals(first(fields, COMPARED));
+                            || Boolean.FALSE.equals(fieldNames.first(answered, COMPARED))
+                            || Boolean.FALSE.equals(fieldNames.first(fields, COMPARED));
             return said == Said.UNKNOWN
                     ? new Response("info", null, why, false)
                     : denied(denial(request.f), said == Said.ABSENT, observed, bare, why);
@@ -398,7 +248,9 @@ final class Operations {
         // What a read found may itself be a map, as the accounts of a bank.
         boolean found =
                 !answered.isEmpty()
-                        && (bare || (matches(request.f, LOCKS) && has(answered, TOKEN)))
+                        && (bare
+                                || (fieldNames.matches(request.f, LOCKS)
+                                        && fieldNames.has(answered, TOKEN)))
                         && (written.contains(output)
                                 || answered.entrySet().stream().noneMatch(it -> known(it, VALUE)));
         if (!(output instanceof Map) || etcd || found) {
@@ -406,8 +258,9 @@ final class Operations {
             return new Response("ok", withVersion(value, fields), null, false);
         }
         findUnused(answered, VALUE);
-        Map<String, @Nullable Object> shows = bare && !has(answered, VALUE) ? fields : answered;
-        return new Response("ok", withVersion(first(shows, VALUE), shows), null, false);
+        Map<String, @Nullable Object> shows =
+                bare && !fieldNames.has(answered, VALUE) ? fields : answered;
+        return new Response("ok", withVersion(fieldNames.first(shows, VALUE), shows), null, false);
     }
 
     /// Whether the output of a change says only whether it was done.
@@ -424,7 +277,7 @@ final class Operations {
         return word
                 && denial != Denial.NOTHING
                 && denial != Denial.UNKNOWN
-                && !(output instanceof Long && matches(request.f, COUNTS))
+                && !(output instanceof Long && fieldNames.matches(request.f, COUNTS))
                 && !written.contains(output)
                 && !Objects.equals(output, request.value)
                 && Said.status(output) != Said.UNCLEAR;
@@ -461,8 +314,11 @@ final class Operations {
     private @Nullable Object beside(Map<String, @Nullable Object> fields, Request request) {
         return switch (request.f) {
             case "txn" -> request.value;
-            case "acquire", "lock" -> first(fields, TOKEN);
-            default -> has(fields, OUTPUT) || request.value != null ? null : first(fields, VALUE);
+            case "acquire", "lock" -> fieldNames.first(fields, TOKEN);
+            default ->
+                    fieldNames.has(fields, OUTPUT) || request.value != null
+                            ? null
+                            : fieldNames.first(fields, VALUE);
         };
     }
 
@@ -494,7 +350,7 @@ final class Operations {
             Map<String, @Nullable Object> answered, Map<String, @Nullable Object> fields) {
         return Stream.of(answered, fields)
                 .flatMap(part -> part.entrySet().stream())
-                .filter(field -> matches(field.getKey(), ERROR))
+                .filter(field -> fieldNames.matches(field.getKey(), ERROR))
                 .map(Map.Entry::getValue)
                 .filter(error -> Said.error(error) != Said.DONE)
                 .findFirst()
@@ -503,7 +359,7 @@ final class Operations {
 
     /// What one field says about the outcome; unclear if that is not what it is for.
     private Said said(String name, @Nullable Object value) {
-        if (!matches(name, STATUS)) {
+        if (!fieldNames.matches(name, STATUS)) {
             return Said.flag(name, value);
         }
         boolean number = name.equals("outcome") || name.matches(".*(status|code).*");
@@ -520,11 +376,11 @@ final class Operations {
     /// Whether a field is one of these, or says what came of the operation.
     private boolean known(Map.Entry<String, @Nullable Object> field, String others) {
         String name = field.getKey();
-        return matches(name, others)
-                || matches(name, ERROR)
-                || matches(name, STATUS)
+        return fieldNames.matches(name, others)
+                || fieldNames.matches(name, ERROR)
+                || fieldNames.matches(name, STATUS)
                 || Said.flag(name, field.getValue()) != Said.UNCLEAR
-                || (versioned && matches(name, VERSION));
+                || (versioned && fieldNames.matches(name, VERSION));
     }
 
     List<String> notes() {
@@ -543,11 +399,9 @@ final class Operations {
     }
 
     /// Remembers the names of unused fields, for a note.
-    void findUnused(Map<String, @Nullable Object> fields) {
-        findUnused(fields, KNOWN);
-    }
-
-    private void findUnused(Map<String, @Nullable Object> fields, String used) {
+    ///
+    /// @param used the names that are read, as a regular expression
+    void findUnused(Map<String, @Nullable Object> fields, String used) {
         fields.entrySet().stream()
                 .filter(field -> field.getValue() != null && !known(field, used))
                 .forEach(field -> unused.add(field.getKey()));

@@ -30,6 +30,8 @@ record OperationsFormat(String name) implements HistoryFormat {
     private static final Pattern DELIVERY =
             Pattern.compile("(offset|partition|ingest|received|deliver|ship|log).*");
 
+    private static final String USED = Envelope.WORDS + "|" + Operations.CONTENT;
+
     private record Found(long line, Map<String, @Nullable Object> fields) {}
 
     private record Answered(
@@ -38,11 +40,12 @@ record OperationsFormat(String name) implements HistoryFormat {
 
     @Override
     public boolean recognizes(Beginning file) {
-        return Operations.recognized(file);
+        return Envelope.recognized(file);
     }
 
     @Override
     public History read(Path file, Import how) throws IOException {
+        Envelope envelope = new Envelope();
         Operations words = new Operations(how);
         JepsenEvents events =
                 new JepsenEvents(how.withSorted(false), FileClock.of(List.of(), null));
@@ -52,8 +55,11 @@ record OperationsFormat(String name) implements HistoryFormat {
                 file,
                 events::note,
                 (line, object) -> {
-                    Found one = new Found(line, Operations.plain(object));
-                    (words.isRemark(one.fields) ? remarks : all).add(one);
+                    Found one = new Found(line, FieldNames.plain(object));
+                    // A remark or a fault between the operations.
+                    boolean isRemark =
+                            !envelope.hasTimes(one.fields) && words.asksNothing(one.fields);
+                    (isRemark ? remarks : all).add(one);
                 });
         if (all.isEmpty() && !remarks.isEmpty()) {
             all.add(remarks.removeFirst());
@@ -64,8 +70,8 @@ record OperationsFormat(String name) implements HistoryFormat {
                             + " objects between the operations are none, and were left out; the first is in line "
                             + remarks.getFirst().line);
         }
-        List<Found> found = withoutRepeated(all, words);
-        FileClock clock = clock(found, how, words);
+        List<Found> found = withoutRepeated(all, envelope);
+        FileClock clock = clock(found, how, envelope);
         // What others wrote may explain an answer.
         List<Request> requests = new ArrayList<>();
         for (Found one : found) {
@@ -75,12 +81,12 @@ record OperationsFormat(String name) implements HistoryFormat {
         for (Found one : found) {
             Request request = requests.get(operations.size());
             HistoryFormatException.within(
-                    one.line, () -> operations.add(whole(one, request, words, clock)));
-            words.findUnused(one.fields);
+                    one.line, () -> operations.add(whole(one, request, words, envelope, clock)));
+            words.findUnused(one.fields, USED);
         }
         clock.notes().forEach(events::note);
         words.notes().forEach(events::note);
-        if (found.stream().anyMatch(one -> words.stamp(one.fields) != null)) {
+        if (found.stream().anyMatch(one -> envelope.stamp(one.fields) != null)) {
             events.note(
                     "each operation has one time, and how long it took: it may have begun or ended then, so it counts as open from that long before to that long after");
         }
@@ -106,14 +112,14 @@ record OperationsFormat(String name) implements HistoryFormat {
         return events.history();
     }
 
-    private static FileClock clock(List<Found> found, Import how, Operations words) {
+    private static FileClock clock(List<Found> found, Import how, Envelope envelope) {
         List<Object> times = new ArrayList<>();
         for (Found one : found) {
-            Object called = words.call(one.fields);
-            if (called == null && words.duration(one.fields).isPresent()) {
-                called = words.returned(one.fields);
+            Object called = envelope.call(one.fields);
+            if (called == null && envelope.duration(one.fields).isPresent()) {
+                called = envelope.returned(one.fields);
             }
-            called = called == null ? words.stamp(one.fields) : called;
+            called = called == null ? envelope.stamp(one.fields) : called;
             if (called == null) {
                 throw new HistoryFormatException(
                         one.line, "has no time of its call: it needs a field \"call\"");
@@ -123,33 +129,34 @@ record OperationsFormat(String name) implements HistoryFormat {
         if (times.stream().allMatch(Long.class::isInstance)) {
             times.sort(Comparator.comparing(Long.class::cast));
         }
-        TimeUnits named = found.isEmpty() ? null : words.unit(found.getFirst().fields);
+        TimeUnits named = found.isEmpty() ? null : envelope.unit(found.getFirst().fields);
         return FileClock.of(times, how.unit() == null ? named : how.unit());
     }
 
     /// Removes what log shippers delivered again. Unless its clock stands still, a client has only one call with these times.
-    private static List<Found> withoutRepeated(List<Found> all, Operations words) {
+    private static List<Found> withoutRepeated(List<Found> all, Envelope envelope) {
         Set<Map<String, @Nullable Object>> seen = new HashSet<>();
         return all.stream()
                 .filter(one -> {
                     Map<String, @Nullable Object> itself = new HashMap<>(one.fields);
                     itself.keySet().removeIf(name -> DELIVERY.matcher(name).matches());
-                    Object returned = words.returned(one.fields);
-                    return words.client(one.fields) == null
+                    Object returned = envelope.returned(one.fields);
+                    return envelope.client(one.fields) == null
                             || returned == null
-                            || returned.equals(words.call(one.fields))
+                            || returned.equals(envelope.call(one.fields))
                             || seen.add(itself);
                 })
                 .toList();
     }
 
-    private static Answered whole(Found found, Request request, Operations words, FileClock clock) {
+    private static Answered whole(
+            Found found, Request request, Operations words, Envelope envelope, FileClock clock) {
         Response response = words.response(found.line, found.fields, request);
-        Object stamp = words.stamp(found.fields);
-        Object call = words.call(found.fields);
-        Object said = stamp == null ? words.returned(found.fields) : stamp;
+        Object stamp = envelope.stamp(found.fields);
+        Object call = envelope.call(found.fields);
+        Object said = stamp == null ? envelope.returned(found.fields) : stamp;
         Object returned = said instanceof String text ? FileClock.number(text) : said;
-        var took = words.duration(found.fields).map(clock::duration);
+        var took = envelope.duration(found.fields).map(clock::duration);
         long called =
                 call != null
                         ? clock.at(call)
@@ -165,7 +172,7 @@ record OperationsFormat(String name) implements HistoryFormat {
         if (ended < called) {
             throw new HistoryFormatException("returns before it was called");
         }
-        Object client = words.client(found.fields);
+        Object client = envelope.client(found.fields);
         return new Answered(
                 found.line, client == null ? "client" : client, called, ended, request, response);
     }

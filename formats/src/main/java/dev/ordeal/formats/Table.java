@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.ordeal.checker.history.JsonObjects;
+import dev.ordeal.checker.history.Vocabulary;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -67,9 +68,16 @@ final class Table {
     static String names(String head) {
         return head.lines()
                 .limit(MOST_ABOVE)
-                .filter(line -> NAMES.matcher(line).matches() && Operations.isTable(cells(line)))
+                .filter(line -> NAMES.matcher(line).matches() && hasOperations(cells(line)))
                 .findFirst()
                 .orElse("");
+    }
+
+    /// Whether one of these columns says what was done, and another when.
+    private static boolean hasOperations(List<String> columns) {
+        List<String> names = columns.stream().map(Vocabulary::plain).toList();
+        return names.stream().anyMatch(Operations::namesTheOperation)
+                && names.stream().anyMatch(Envelope::namesATime);
     }
 
     private static List<String> cells(String line) {
