@@ -44,6 +44,7 @@
     <module>cli</module>
     <module>node</module>
     <module>lab</module>
+    <module>proofs</module>
     <module>bom</module>
   </modules>
 
@@ -624,6 +625,9 @@
             <configuration>
               <publishingServerId>central</publishingServerId>
               <autoPublish>false</autoPublish>
+              <excludeArtifacts>
+                <artifact>ordeal-proofs</artifact>
+              </excludeArtifacts>
             </configuration>
           </plugin>
         </plugins>

@@ -31,7 +31,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- What its tests are written with: for those of the laboratory. -->
+        <!-- What its tests are written with: for the proofs, and for the tests of the laboratory. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
