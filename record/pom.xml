@@ -47,7 +47,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- What its tests are written with: for those of the laboratory. -->
+        <!-- What its tests are written with: for those of other modules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.ordeal.checker.bench.SimulatedRegister;
 import dev.ordeal.checker.history.Formats;
 import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.HistoryBuilder;
+import dev.ordeal.checker.history.Result;
 import dev.ordeal.workloads.cli.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -463,10 +464,12 @@ final class CheckCommandTest {
     @Test
     void inputIsUndecidedAfterTheTimeLimit() {
         Path hard = folder.resolve("hard.jsonl");
-        Histories.write(
-                new SimulatedRegister(2_000, 10, 1, 5, 20, false, 1).history(),
-                hard,
-                Formats.JSONL);
+        HistoryBuilder writes = new HistoryBuilder();
+        for (long value = 0; value < 2_000; value++) {
+            writes.invoke(10 * value, 0, "write", null, new Result.Value(value), null, null);
+            writes.ok(10 * value + 5, 0, new Result.Unknown());
+        }
+        Histories.write(writes.build(), hard, Formats.JSONL);
         assertThat(
                         check(
                                 "@hard.jsonl",

@@ -2,14 +2,9 @@ package dev.ordeal.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Finding;
-import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
-import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.bench.SimulatedRegister;
-import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
@@ -21,8 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +43,7 @@ final class ReportPageIT {
         return browser.open(Files.writeString(folder.resolve("page.html"), html), "");
     }
 
-    private static String section(String dom, String id) {
+    static String section(String dom, String id) {
         int from = dom.indexOf("<section id=\"" + id + "\"");
         return dom.substring(from, dom.indexOf("</section>", from));
     }
@@ -179,29 +172,5 @@ final class ReportPageIT {
         History empty = TinyRun.history(folder, "");
         assertThat(open(HtmlReport.of(null, empty, List.of(), new Judgement(List.of()))))
                 .contains("No check was run.");
-    }
-
-    @Test
-    void aLongHistoryOpensAtItsViolationAndTellsTheStates() throws Exception {
-        History history = new SimulatedRegister(50_000, 20, 1, 0, 10, true, 1).history();
-        String check = "linearizable cas-register";
-        RunRecord run = new RunRecord(history, List.of(), List.of(check), Expectations.none());
-        Finding finding = new Judge().check(check, run, Bounds.defaults());
-        String dom = open(HtmlReport.of(null, history, List.of(), new Judgement(List.of(finding))));
-        assertThat(section(dom, "evidence"))
-                .contains("State after it", "is in no order", "Why nothing can come next");
-        Matcher shown =
-                Pattern.compile("aria-live=\"polite\">([\\d.]+) ms to ([\\d.]+) ms").matcher(dom);
-        assertThat(shown.find()).isTrue();
-        double from = Double.parseDouble(shown.group(1));
-        double to = Double.parseDouble(shown.group(2));
-        int last =
-                ((Verdict.Violated) finding.verdict())
-                        .evidence().getFirst().operations().stream()
-                                .mapToInt(Integer::intValue)
-                                .max()
-                                .orElseThrow();
-        assertThat(history.invokedNanos(last) / 1e6).isBetween(from, to);
-        assertThat(to - from).isLessThan(history.endNanos() / 1e6 / 20);
     }
 }

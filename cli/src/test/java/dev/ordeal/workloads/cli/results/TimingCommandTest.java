@@ -3,9 +3,9 @@ package dev.ordeal.workloads.cli.results;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.results.record.Records;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.cli.Main;
-import dev.ordeal.workloads.cli.Records;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,7 +1,5 @@
-package dev.ordeal.workloads.cli;
+package dev.ordeal.results.record;
 
-import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.results.record.RunFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.results.record.Records;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.workloads.cli.Records;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.ordeal.workloads.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.results.record.Records;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.workloads.cli.Records;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

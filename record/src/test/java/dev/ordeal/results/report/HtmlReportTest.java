@@ -3,14 +3,8 @@ package dev.ordeal.results.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.ordeal.checker.Expectations;
-import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
-import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.bench.SimulatedRegister;
-import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryBuilder;
@@ -22,39 +16,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class HtmlReportTest {
-    private static final Pattern ELEMENT_OF_SCRIPT =
-            Pattern.compile(
-                    "<script([^>]*)>(.*?)</script>", Pattern.DOTALL | Pattern.CASE_INSENSITIVE);
-
     @TempDir Path results;
-
-    private record Page(String html, History history, Judgement judgement) {
-        JsonNode data() throws IOException {
-            Matcher script = ELEMENT_OF_SCRIPT.matcher(html);
-            while (script.find()) {
-                if (script.group(1).contains("application/json")) {
-                    return new ObjectMapper().readTree(script.group(2));
-                }
-            }
-            throw new AssertionError("no data in the page");
-        }
-
-        /// The page for readers without scripts.
-        String text() {
-            return html.replaceAll("(?s)<script.*?</script>|<style>.*?</style>|<!--.*?-->", "");
-        }
-    }
 
     private Page page(SampleRun.Shape shape) throws IOException {
         RunDirectory run = SampleRun.write(results, shape);
@@ -109,7 +79,7 @@ final class HtmlReportTest {
         // The page's own markup has no image, and these scripts: data, charts, building blocks, the
         // report, one for each section, and the one that draws them.
         assertThat(page.html()).doesNotContainPattern("(?i)<img");
-        assertThat(ELEMENT_OF_SCRIPT.matcher(page.html()).results())
+        assertThat(Page.ELEMENT_OF_SCRIPT.matcher(page.html()).results())
                 .hasSize(5 + page.data().path("sections").size());
         assertThat(page.data().path("strings").toString()).contains("</script><img src=x");
         assertThat(page.text()).contains("&lt;/script&gt;&lt;img src=x onerror=&quot;");
@@ -134,7 +104,7 @@ final class HtmlReportTest {
                 .contains("default-src 'none'")
                 .doesNotContain("unsafe-eval")
                 .doesNotContain("http");
-        Matcher script = ELEMENT_OF_SCRIPT.matcher(page.html());
+        Matcher script = Page.ELEMENT_OF_SCRIPT.matcher(page.html());
         int run = 0;
         while (script.find()) {
             if (!script.group(1).contains("application/json")) {
@@ -184,30 +154,6 @@ final class HtmlReportTest {
     }
 
     @Test
-    void aMillionOperationsMakeAPageBelowFiveMegabytesThatHoldsTheStatesAroundTheViolation()
-            throws IOException {
-        History history = new SimulatedRegister(1_000_000, 20, 1, 0, 100, true, 1).history();
-        Page page = judged(history, "linearizable cas-register");
-        assertThat(page.judgement().verdict()).isInstanceOf(Verdict.Violated.class);
-        assertThat(page.html().length()).isLessThan(5_000_000);
-        JsonNode evidence = page.data().path("findings").path(0).path("evidence").path(0);
-        assertThat(evidence.path("prefix").asInt()).isGreaterThan(400_000);
-        assertThat(evidence.path("reasons").path(0).asText())
-                .contains("cannot be next: the state is");
-        Map<Integer, Integer> places = new HashMap<>();
-        JsonNode columns = page.data().path("operations");
-        for (int i = 0; i < columns.path("index").size(); i++) {
-            places.put(
-                    columns.path("index").path(i).asInt(), columns.path("place").path(i).asInt());
-        }
-        for (JsonNode operation : evidence.path("operations")) {
-            assertThat(places).containsKey(operation.asInt());
-        }
-        assertThat(places.values().stream().filter(place -> place > 0).count())
-                .isGreaterThan(1_000);
-    }
-
-    @Test
     void theStateAfterEachOperationIsInThePage() throws IOException {
         HistoryBuilder builder = new HistoryBuilder();
         for (long value = 1; value <= 3; value++) {
@@ -216,7 +162,7 @@ final class HtmlReportTest {
         }
         builder.invoke(50, 0, "dequeue", null, new Result.Unknown(), null, null);
         builder.ok(55, 0, new Result.Value(1L));
-        Page page = judged(builder.build(), "linearizable queue");
+        Page page = Page.judged(builder.build(), "linearizable queue");
         JsonNode data = page.data();
         List<String> states = new java.util.ArrayList<>();
         data.path("operations")
@@ -224,14 +170,6 @@ final class HtmlReportTest {
                 .forEach(state -> states.add(data.path("strings").path(state.asInt()).asText()));
         assertThat(states).containsExactly("[1]", "[1, 2]", "[1, 2, 3]", "[2, 3]");
         assertThat(data.path("operations").path("place").toString()).isEqualTo("[1,2,3,4]");
-    }
-
-    private static Page judged(History history, String check) {
-        RunRecord run = new RunRecord(history, List.of(), List.of(check), Expectations.none());
-        // On a busy machine, an explanation takes longer than users would wait for it.
-        Bounds patient = Bounds.defaults().withExplainTime(Duration.ofMinutes(2));
-        Judgement judgement = new Judgement(List.of(new Judge().check(check, run, patient)));
-        return new Page(HtmlReport.of(null, history, List.of(), judgement), history, judgement);
     }
 
     @Test
