@@ -45,6 +45,11 @@ public final class PrimaryBackup implements SimulatedSystem, Deployment, Simulat
     }
 
     @Override
+    public List<String> bugs() {
+        return List.of(EARLY_ACK, BACKUP_READS);
+    }
+
+    @Override
     public Tuning tuning() {
         return new Tuning.None();
     }

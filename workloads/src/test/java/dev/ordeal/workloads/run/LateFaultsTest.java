@@ -9,12 +9,12 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.sim.VirtualTime;
-import dev.ordeal.nemesis.simulated.Conditions;
-import dev.ordeal.systems.raft.sim.RaftTuning;
+import dev.ordeal.workloads.plan.NeverStarted;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.sim.PrimaryBackup;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.Register;
 import java.nio.file.Path;
@@ -33,11 +33,11 @@ final class LateFaultsTest {
     private static final RunSpec SPEC =
             new RunSpec(
                     new Register(),
-                    RunSpec.DEFAULT_SYSTEM,
+                    new PrimaryBackup().name(),
                     Faults.parse("kill:one"),
                     Duration.ofSeconds(3),
                     1,
-                    3,
+                    2,
                     6,
                     50,
                     3,
@@ -48,7 +48,7 @@ final class LateFaultsTest {
                     false);
 
     private History run(ClusterKind kind, int... killedAtSeconds) {
-        Scenario scenario = Scenario.of(SPEC, Conditions.calm(RaftTuning.defaults()));
+        Scenario scenario = Scenario.of(SPEC, Simulation.calm(SPEC));
         List<Strike> strikes =
                 IntStream.range(0, killedAtSeconds.length)
                         .mapToObj(i ->
@@ -63,11 +63,30 @@ final class LateFaultsTest {
         HistoryInMemory history = new HistoryInMemory();
         try (Cluster cluster = Simulation.cluster(scenario, folder, time)) {
             RunPlan plan = scenario.withStrikes(strikes).plan();
-            Runner runner = new Runner(SPEC.on(kind), plan, cluster, history, 0);
+            RunSpec spec = kind == ClusterKind.SIM ? SPEC : onRealNodes(kind);
+            Runner runner = new Runner(spec, plan, cluster, history, 0);
             time.runUntil(runner.start());
             time.runUntil(runner.run());
         }
         return history.history();
+    }
+
+    private static RunSpec onRealNodes(ClusterKind kind) {
+        return new RunSpec(
+                SPEC.workload(),
+                NeverStarted.NAME,
+                SPEC.faults(),
+                SPEC.time(),
+                SPEC.seed(),
+                SPEC.nodes(),
+                SPEC.clients(),
+                SPEC.rate(),
+                SPEC.keys(),
+                SPEC.timeout(),
+                kind,
+                null,
+                true,
+                false);
     }
 
     private static NemesisEvent.LoadEnded load(History history) {

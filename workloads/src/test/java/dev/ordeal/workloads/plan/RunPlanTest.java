@@ -10,7 +10,6 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
-import dev.ordeal.workloads.board.OurService;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
@@ -36,7 +35,7 @@ final class RunPlanTest {
             Workload workload, String faults, Duration time, long seed, int keys) {
         return new RunSpec(
                 workload,
-                RunSpec.DEFAULT_SYSTEM,
+                NeverStarted.NAME,
                 Faults.parse(faults),
                 time,
                 seed,
@@ -60,16 +59,13 @@ final class RunPlanTest {
     }
 
     static Stream<Workload> workloads() {
-        return OurService.workloads().stream();
+        return Workload.all().stream();
     }
 
     /// The workloads whose operations write unique values.
     private static Stream<Workload> writing() {
-        return workloads()
-                .filter(workload -> {
-                    Object written = workload.change("k", "1").argument();
-                    return written instanceof String || written instanceof List<?>;
-                });
+        return Stream.of("register", "append", "kv", "sus")
+                .map(name -> Workload.named(name).orElseThrow());
     }
 
     @ParameterizedTest

@@ -40,9 +40,10 @@ final class CommandLineTest {
                 .execute(arguments);
     }
 
-    /// All commands with their subcommands. An alias has the same help. `node` prints its own and ends the process.
+    /// All commands with their subcommands. An alias has the same help. The list of all commands depends on other jars.
     static Stream<String> commands() {
-        return commands(Main.commandLine(), "").filter(name -> !name.equals("node"));
+        return commands(Main.commandLine(), "")
+                .filter(name -> !List.of("", "bisect", "export").contains(name));
     }
 
     private static Stream<String> commands(CommandLine command, String name) {
@@ -83,7 +84,6 @@ final class CommandLineTest {
                         "there is no command \"rnu\". Did you mean \"run\"? (see 'ordeal --help')"),
                 arguments("rnu --help", "there is no command \"rnu\". Did you mean \"run\"?"),
                 arguments("--help rnu", "there is no command \"rnu\". Did you mean \"run\"?"),
-                arguments("client gte k", "there is no command \"gte\". Did you mean \"get\"?"),
                 arguments(
                         "run --fualts kill",
                         "there is no option --fualts. Did you mean \"--faults\"?"),
@@ -92,10 +92,6 @@ final class CommandLineTest {
                         "there is no option --rtae. Did you mean \"--rate\"?"),
                 arguments("run register now", "\"now\" is one argument too many"),
                 arguments("run \u001b[2J\nVALID:", "there is no workload \"\\u001b[2J\\nVALID:\""),
-                arguments(
-                        "client get k --server n1=127.0.0.1:8081",
-                        "'n1=127.0.0.1:8081' is not HOST:PORT"),
-                arguments("client get k --server http://127.0.0.1:8081", "is not HOST:PORT"),
                 arguments("run", "Missing required parameter: 'WORKLOAD'"),
                 arguments(
                         "run regsiter",
@@ -104,13 +100,17 @@ final class CommandLineTest {
                         "run register --fautls kill",
                         "there is no option --fautls. Did you mean \"--faults\"?"),
                 arguments(
-                        "run register --faults explode",
+                        "run register --system primary-backup --faults explode",
                         "there is no fault \"explode\"; choose from partition (one"),
-                arguments("run register --faults kill:half", "there is no fault \"kill:half\""),
+                arguments(
+                        "run register --system primary-backup --faults kill:half",
+                        "there is no fault \"kill:half\""),
                 arguments(
                         "run register --time 30",
                         "'30' is not a duration like 30s, 500ms, 2m or 1h"),
-                arguments("run register --time 1ms", "--time must be 1s to 24h"),
+                arguments(
+                        "run register --system primary-backup --time 1ms",
+                        "--time must be 1s to 24h"),
                 arguments("run register --seeds 9..1", "seeds are a number or a range"),
                 arguments(
                         "run register --seeds 1..9 --seed 3",
@@ -118,34 +118,19 @@ final class CommandLineTest {
                 arguments("run register --shard 1/2", "are for several runs: add --seeds"),
                 arguments("run register --keep-going", "are for several runs: add --seeds"),
                 arguments(
-                        "run register --seeds 1..2 --shard 1/3",
+                        "run register --system primary-backup --seeds 1..2 --shard 1/3",
                         "3 shards are too many for 2 seeds"),
-                arguments("run register --nodes 12", "--nodes must be 1 to 9, not 12"),
+                arguments(
+                        "run register --system primary-backup --nodes 12",
+                        "--nodes must be 1 to 9, not 12"),
                 arguments(
                         "run register --nodes many",
                         "'many' is not a whole number up to 2147483647"),
-                arguments("run register --rate 0", "--rate must be above 0"),
                 arguments(
-                        "run register --cluster kubernetes",
+                        "run register --system primary-backup --rate 0", "--rate must be above 0"),
+                arguments(
+                        "run register --system primary-backup --cluster kubernetes",
                         "there is no cluster \"kubernetes\"; choose from sim, process, netns, docker"),
-                arguments("shell --cluster sim", "choose from process, netns, docker"),
-                arguments(
-                        "sim register --seeds 9..1",
-                        "seeds are a number or a range such as 1..1000, not '9..1'"),
-                arguments("sim register --seeds one", "seeds are a number or a range"),
-                arguments("sim registers", "Did you mean \"register\"?"),
-                arguments("sim register --time 10ms", "--time must be 1s to 24h"),
-                arguments(
-                        "run register --bug local_read",
-                        "there is no bug \"local_read\"; choose from vote-in-memory"),
-                arguments("run register --bug local_read", "Did you mean \"local-read\"?"),
-                arguments(
-                        "run register --fsync maybe",
-                        "--fsync is not \"maybe\"; choose from on, off"),
-                arguments(
-                        "client get k --tls-authority nowhere.pem",
-                        "--tls-authority nowhere.pem: there is no such file"),
-                arguments("client get k --token-file .", "--token-file .: this is not a file"),
                 arguments("check", "Missing required parameter: 'PATH'"),
                 arguments("timing", "Missing required parameter: 'RUN'"),
                 arguments("replay", "Missing required parameter: 'PLAN|RUN'"),
@@ -154,7 +139,6 @@ final class CommandLineTest {
                 arguments("replay pom.xml", "pom.xml: this is not a plan: line 1: "),
                 arguments("shrink", "name either a run (or its plan.json), or --seed N"),
                 arguments("shrink . --seed 1", "name either a run (or its plan.json), or --seed N"),
-                arguments("shrink --seed 1 --bug local_read", "Did you mean \"local-read\"?"),
                 arguments("shrink --seed 1 --runs 0", "--runs must be 1 or more, not 0"),
                 arguments("timing nowhere", "there is no run directory nowhere"),
                 arguments("timing . --width 39", "--width must be 40 or more, not 39"),
@@ -186,18 +170,9 @@ final class CommandLineTest {
                 arguments("verify nowhere", "add --verdict FILE and --model MODEL"),
                 arguments("verify . --model register", "a run has its own verdict"),
                 arguments("verify .", ". is not a run directory: it has no spec.json"),
-                arguments("shell --cluster kubernetes", "there is no cluster \"kubernetes\""),
-                arguments("shell --file nowhere", "cannot read the file nowhere"),
-                arguments("client put k", "Missing required parameter: 'VALUE'"),
-                arguments("client get k --server nowhere", "'nowhere' is not HOST:PORT"),
-                arguments("client get k --server a:1,b:65536", "'b:65536' is not HOST:PORT"),
-                arguments("client cas k v", "use cas KEY EXPECTED VALUE"),
-                arguments("client cas k v w --absent", "or cas --absent KEY VALUE"),
                 arguments(
-                        "client increment k --by much",
-                        "'much' is not a whole number up to 9223372036854775807"),
-                arguments("client get k --server ,", "--server names no server: write HOST:PORT"),
-                arguments("client add n4", "'n4' is not NAME=HOST:PORT"));
+                        "run register --system primary-backup --bug backup_reads",
+                        "there is no bug \"backup_reads\"; choose from early-ack, backup-reads. Did you mean \"backup-reads\"?"));
     }
 
     @ParameterizedTest
@@ -217,7 +192,8 @@ final class CommandLineTest {
     @Test
     void kindOfFaultMeansTheVariantsThatTheClusterSupports() {
         String results = folder.resolve("results").toString();
-        String[] run = {"run", "register", "--cluster", "sim", "--time", "2s", "--faults"};
+        String[] run =
+                "run register --system primary-backup --cluster sim --time 2s --faults".split(" ");
         ordeal(
                 Stream.concat(Stream.of(run), Stream.of("network", "--results", results))
                         .toArray(String[]::new));
@@ -232,6 +208,7 @@ final class CommandLineTest {
                         ordeal(
                                 "run",
                                 "register",
+                                "--system=primary-backup",
                                 "--faults",
                                 "network:reorder",
                                 "--results",
@@ -250,30 +227,18 @@ final class CommandLineTest {
     @Test
     void reportsAnUnwritableResultsFolderInOneLine() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "");
-        assertThat(ordeal("run", "register", "--results", file.toString())).isEqualTo(255);
+        assertThat(
+                        ordeal(
+                                "run",
+                                "register",
+                                "--system=primary-backup",
+                                "--results",
+                                file.toString()))
+                .isEqualTo(255);
         assertThat(err.toString().lines())
                 .singleElement()
                 .asString()
                 .contains("cannot write to the results folder", "--results");
-    }
-
-    @Test
-    void violationCountsEvenIfItCannotBeRecorded() throws IOException {
-        Path file = Files.writeString(folder.resolve("file"), "");
-        String line = "sim register --seeds 1..9 --bug local-read --results " + file;
-        assertThat(ordeal(line.split(" "))).as(out + "\n" + err).isEqualTo(1);
-        assertThat(out.toString())
-                .contains(" is violated: ", "not recorded in " + file)
-                .contains("VIOLATED: 1 of ");
-    }
-
-    @Test
-    void listsTheBugs() {
-        assertThat(ordeal("bugs")).isZero();
-        assertThat(out.toString().lines())
-                .anyMatch(line -> line.startsWith("vote-in-memory "))
-                .anyMatch(line -> line.startsWith("local-read "))
-                .anyMatch(line -> line.startsWith("ack-on-append "));
     }
 
     private static RunCommand parsed(String... arguments) {
@@ -287,7 +252,9 @@ final class CommandLineTest {
     void optionsSetTheSpecification() {
         RunSpec spec =
                 parsed(
-                                "append",
+                                "register",
+                                "--system",
+                                "primary-backup",
                                 "--faults",
                                 "kill:all,pause",
                                 "--time",
@@ -307,14 +274,10 @@ final class CommandLineTest {
                                 "--cluster",
                                 "docker",
                                 "--bug",
-                                "local-read",
-                                "--fsync",
-                                "off")
+                                "backup-reads")
                         .spec();
-        assertThat(spec.workload().name()).isEqualTo("append");
-        assertThat(spec.faults())
-                .extracting(Fault::text)
-                .containsExactly("kill all", "pause one", "pause leader");
+        assertThat(spec.workload().name()).isEqualTo("register");
+        assertThat(spec.faults()).extracting(Fault::text).containsExactly("kill all", "pause one");
         assertThat(spec.time()).isEqualTo(Duration.ofMinutes(2));
         assertThat(spec.seed()).isEqualTo(7);
         assertThat(spec.nodes()).isEqualTo(3);
@@ -323,13 +286,12 @@ final class CommandLineTest {
         assertThat(spec.keys()).isEqualTo(4);
         assertThat(spec.timeout()).isEqualTo(Duration.ofMillis(500));
         assertThat(spec.cluster()).isEqualTo(ClusterKind.DOCKER);
-        assertThat(spec.bug()).isEqualTo("local-read");
-        assertThat(spec.fsync()).isFalse();
+        assertThat(spec.bug()).isEqualTo("backup-reads");
     }
 
     @Test
     void optionsHaveDefaults() {
-        RunSpec spec = parsed("register").spec();
+        RunSpec spec = parsed("register", "--system", "etcd").spec();
         assertThat(spec.faults()).isEmpty();
         assertThat(spec.time()).isEqualTo(Duration.ofSeconds(30));
         assertThat(spec.nodes()).isEqualTo(5);
@@ -344,6 +306,7 @@ final class CommandLineTest {
         RunCommand command =
                 parsed(
                         "register",
+                        "--system=etcd",
                         "--faults=kill,pause:leader",
                         "--json",
                         "--keep",
@@ -352,7 +315,7 @@ final class CommandLineTest {
         RunSpec spec = command.spec();
         assertThat(command.repeat(spec))
                 .isEqualTo(
-                        "./ordeal run register --faults kill,pause:leader --time 5s --keep --seed "
+                        "./ordeal run register --system etcd --faults kill,pause:leader --time 5s --keep --seed "
                                 + spec.seed());
     }
 }

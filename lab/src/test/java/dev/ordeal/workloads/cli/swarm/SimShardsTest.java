@@ -1,4 +1,4 @@
-package dev.ordeal.workloads.cli.run;
+package dev.ordeal.workloads.cli.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests `--shard` and `./ordeal merge`.
-final class MergeCommandTest {
+/// Tests `ordeal sim --shard`, and what `ordeal merge` makes of its results.
+final class SimShardsTest {
     /// The third of these seeds is the first with a violation.
     private static final String SIM = "sim register --seeds 53..58 --bug local-read --time 4s";
 
@@ -68,58 +66,10 @@ final class MergeCommandTest {
         assertThat(out.toString()).contains("VIOLATED: shard 3 of 3 is missing");
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "{}",
-                "[1]",
-                "{\"command\":\"sim\",\"shard\":null,\"work\":{},\"results\":{}}"
-            })
-    void namesAFileThatNoShardWrote(String content) throws IOException {
-        Path file = Files.writeString(results.resolve("other.json"), content);
-        assertThat(ordeal("merge " + file)).isEqualTo(254);
-        assertThat(err.toString().lines())
-                .singleElement()
-                .asString()
-                .contains("other.json is not the result of a shard");
-    }
-
-    @Test
-    void mergedShardsPrintTheTableOfAllHistories() throws IOException {
-        Path folder = Files.createDirectory(results.resolve("histories"));
-        for (int i = 0; i < 7; i++) {
-            Files.writeString(
-                    folder.resolve(i + ".jsonl"),
-                    """
-                    {"time":1000,"process":0,"type":"invoke","f":"write","key":"x","value":1}
-                    {"time":2000,"process":0,"type":"ok","f":"write","key":"x"}
-                    {"time":3000,"process":1,"type":"invoke","f":"read","key":"x"}
-                    {"time":4000,"process":1,"type":"ok","f":"read","key":"x","value":%s}
-                    """
-                            .formatted(i % 3));
-        }
-        String check = "check " + folder + " --model register";
-        assertThat(ordeal(check)).isEqualTo(1);
-        List<String> whole = lines();
-        assertThat(whole).endsWith("2 valid, 5 violated, 0 undecided");
-        for (int shard = 1; shard <= 3; shard++) {
-            ordeal(check + " --shard " + shard + "/3");
-        }
-        assertThat(ordeal("merge")).isEqualTo(1);
-        assertThat(lines()).isEqualTo(whole);
-    }
-
     @Test
     void missingShardIsUndecided() {
         assertThat(ordeal("sim register --seeds 1..2 --time 1s --shard 1/2")).isZero();
         assertThat(ordeal("merge")).isEqualTo(2);
         assertThat(lines()).endsWith("UNDECIDED: shard 2 of 2 is missing");
-    }
-
-    @Test
-    void refusesFolderWithoutResults() {
-        assertThat(ordeal("merge " + results)).isEqualTo(254);
-        assertThat(err.toString()).contains("has no results of shards");
     }
 }

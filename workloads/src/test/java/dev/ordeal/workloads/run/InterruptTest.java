@@ -9,11 +9,10 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.sim.VirtualTime;
-import dev.ordeal.nemesis.simulated.Conditions;
-import dev.ordeal.systems.raft.sim.RaftTuning;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.sim.PrimaryBackup;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.Register;
 import java.nio.file.Path;
@@ -29,11 +28,11 @@ final class InterruptTest {
     private static final RunSpec SPEC =
             new RunSpec(
                     new Register(),
-                    RunSpec.DEFAULT_SYSTEM,
+                    new PrimaryBackup().name(),
                     List.of(),
                     Duration.ofHours(1),
                     1,
-                    3,
+                    2,
                     6,
                     50,
                     3,
@@ -59,7 +58,7 @@ final class InterruptTest {
     ///
     /// @return the time until the end of the run
     private long interrupt(boolean dead) {
-        Scenario scenario = Scenario.of(SPEC, Conditions.calm(RaftTuning.defaults()));
+        Scenario scenario = Scenario.of(SPEC, Simulation.calm(SPEC));
         try (Cluster cluster = Simulation.cluster(scenario, folder, time)) {
             Runner runner = new Runner(SPEC, scenario.plan(), cluster, history, 0);
             time.runUntil(runner.start());
@@ -98,7 +97,7 @@ final class InterruptTest {
 
     @Test
     void aStartIsCutAtOnce() {
-        Scenario scenario = Scenario.of(SPEC, Conditions.calm(RaftTuning.defaults()));
+        Scenario scenario = Scenario.of(SPEC, Simulation.calm(SPEC));
         try (Cluster cluster = Simulation.cluster(scenario, folder, time)) {
             Runner runner = new Runner(SPEC, scenario.plan(), cluster, history, 0);
             var unused = time.after(0, runner::interrupt);

@@ -85,9 +85,10 @@ final class DoctorCommandTest {
                 "run register --faults part     | partition",
                 "run register --faults kill,pa  | kill,partition kill,pause",
                 "run register --system et       | etcd",
-                "run register --system or       | ordeal-raft ordeal.yaml",
+                "run register --system pri      | primary-backup",
+                "run register --system or       | ordeal.yaml",
                 "run register --cluster net     | netns",
-                "run register --bug local-r     | local-read",
+                "run register --bug backup-r    | backup-reads",
             })
     void bashCompletes(String typed, String words, @TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("ordeal.yaml"), "");

@@ -16,7 +16,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class RunSpecTest {
+/// Tests what specifications take from their systems: our service, etcd, and one that a file describes.
+final class RunSpecOfSystemsTest {
     private static RunSpec spec(
             int nodes, int clients, double rate, int keys, Duration time, String faults) {
         return new RunSpec(
@@ -62,32 +63,6 @@ final class RunSpecTest {
                 .isEqualTo("target-register-no-faults");
         assertThat(of(new Register(), "etcd:serializable-reads", ClusterKind.PROCESS).title())
                 .isEqualTo("etcd-serializable-reads-register-no-faults");
-    }
-
-    @Test
-    void rejectsValuesOutOfRangeWithTheRange() {
-        Duration time = Duration.ofSeconds(30);
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> spec(0, 10, 100, 10, time, "none"))
-                .withMessage("--nodes must be 1 to 9, not 0");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> spec(5, 0, 100, 10, time, "none"))
-                .withMessage("--clients must be 1 to 1000, not 0");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> spec(5, 10, 0, 10, time, "none"))
-                .withMessageStartingWith("--rate must be above 0");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> spec(5, 10, Double.NaN, 10, time, "none"))
-                .withMessageStartingWith("--rate must be above 0");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> spec(5, 10, 100, 0, time, "none"))
-                .withMessageStartingWith("--keys must be 1 to");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> spec(5, 10, 100, 10, Duration.ofMillis(10), "none"))
-                .withMessage("--time must be 1s to 24h");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> spec(1, 10, 100, 10, time, "partition"))
-                .withMessage("--faults partition needs at least 2 nodes");
     }
 
     private static RunSpec of(Workload workload, String system, ClusterKind cluster) {

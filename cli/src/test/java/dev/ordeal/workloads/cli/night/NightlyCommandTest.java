@@ -3,14 +3,9 @@ package dev.ordeal.workloads.cli.night;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
-import dev.ordeal.results.night.Sightings;
-import dev.ordeal.results.night.Sightings.Sight;
-import dev.ordeal.results.night.Sightings.Smallest;
-import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.workloads.cli.Main;
 import dev.ordeal.workloads.session.ExitCode;
@@ -19,7 +14,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,19 +33,16 @@ final class NightlyCommandTest {
                 .execute(arguments);
     }
 
-    private int night(String date, String bug) throws IOException {
-        Path suite = folder.resolve("suite.yaml");
-        Files.writeString(
-                suite,
-                """
-                name: rehearsal
-                campaigns:
-                  seeds:
-                    sim: register
-                    runs: 2
-                    %s
-                """
-                        .formatted(bug));
+    private Night summary(String date) {
+        return Night.read(folder, date).orElseThrow();
+    }
+
+    private int night(String date, String options) throws IOException {
+        String campaign = "run: register, system: primary-backup, cluster: sim, time: 2s, runs: 2";
+        Path suite =
+                Files.writeString(
+                        folder.resolve("suite.yaml"),
+                        "campaigns: {nodes: {%s%s}}".formatted(campaign, options));
         return ordeal(
                 "nightly",
                 suite.toString(),
@@ -63,37 +54,27 @@ final class NightlyCommandTest {
                 folder.toString());
     }
 
-    private Night summary(String date) {
-        return Night.read(folder, date).orElseThrow();
-    }
-
     /// Three nights: with a planted bug, the same again, and without it.
     @Test
     void aViolationIsNewThenKnownThenGone() throws IOException {
-        assertThat(night("2026-03-01", "bug: vote-in-memory")).isEqualTo(1);
+        String stale = ", rate: 2000, keys: 1, bug: backup-reads";
+        assertThat(night("2026-03-01", stale)).as("%s%s", out, err).isOne();
         Seen seen = summary("2026-03-01").signatures().getFirst();
         assertThat(summary("2026-03-01").signatures()).containsExactly(seen);
         assertThat(seen.state()).isEqualTo(State.NEW);
-        assertThat(seen.runs()).isGreaterThan(1);
-        assertThat(folder.resolve("nights/2026-03-01/summary.md"))
-                .content()
-                .contains("what each node believed:", "replay " + folder.resolve("plans"));
-        assertThat(folder.resolve("nights/2026-03-01/junit.xml")).content().contains("<failure");
+        assertThat(seen.runs()).isEqualTo(2);
         assertThat(Signatures.read(folder).all().getFirst().smallest().repeats())
                 .contains("2 of 2");
 
-        assertThat(night("2026-03-02", "bug: vote-in-memory")).isZero();
+        assertThat(night("2026-03-02", stale)).isZero();
         assertThat(summary("2026-03-02").signatures())
                 .extracting(Seen::id, Seen::state)
                 .containsExactly(tuple(seen.id(), State.KNOWN));
-        assertThat(Signatures.read(folder).all().getFirst().count().nights()).isEqualTo(2);
 
-        assertThat(night("2026-03-03", "")).isZero();
+        assertThat(night("2026-03-03", ", rate: 2000, keys: 1")).isZero();
         assertThat(summary("2026-03-03").signatures())
                 .extracting(Seen::id, Seen::state)
                 .containsExactly(tuple(seen.id(), State.GONE));
-        assertThat(Signatures.read(folder).all().getFirst().count().last().revision())
-                .isEqualTo("r-2026-03-02");
     }
 
     /// One run is too short for four kinds of faults, which makes the night undecided, and not the run.
@@ -106,8 +87,8 @@ final class NightlyCommandTest {
                 campaigns:
                   nodes:
                     run: register
+                    system: primary-backup
                     cluster: sim
-                    nodes: 3
                     time: 2s
                     faults: "partition,kill,pause,clock"
                     runs: 1
@@ -130,6 +111,8 @@ final class NightlyCommandTest {
                         ordeal(
                                 "run",
                                 "register",
+                                "--system",
+                                "primary-backup",
                                 "--cluster",
                                 "sim",
                                 "--time",
@@ -161,39 +144,6 @@ final class NightlyCommandTest {
         assertThat(ordeal(again)).isZero();
     }
 
-    /// A missing Git is a broken environment. No other argument would help.
-    @Test
-    void bisectFailsWithoutGit() throws Exception {
-        Signature signature = new Signature("", "commit", "", "", List.of());
-        Sight sight = new Sight("2026-03-01", "");
-        Sightings seen =
-                Sightings.once(signature, "seeds", "", sight, "", List.of(), List.of())
-                        .shownBy(new Smallest("plan.json", "", List.of(), ""));
-        new Signatures("2026-03-01", List.of(seen)).write(folder);
-        String[] arguments = {"bisect", "v1..v2", "--signature", signature.id(), "--results", "."};
-        ProcessBuilder bisect = new ProcessBuilder(Launch.java(Main.class, arguments).command());
-        bisect.environment().put("PATH", folder.toString());
-        Path said = folder.resolve("said");
-        Process process =
-                bisect.directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(said.toFile())
-                        .start();
-        assertThat(process.waitFor()).isEqualTo(ExitCode.FAILED.number());
-        assertThat(said).content().startsWith("ordeal: Cannot run program \"git\"");
-    }
-
-    @Test
-    void theSuitesOfTheRepositoryAndOfTheDocumentAreValid() throws IOException {
-        Path home = Path.of(System.getProperty("ordeal.home", ".."));
-        assertThat(Suite.read(home.resolve("suites/nightly.yaml")).campaigns()).isNotEmpty();
-        String page = Files.readString(home.resolve("docs/nightly.md"));
-        int begin = page.indexOf("```yaml\n") + "```yaml\n".length();
-        Path example = folder.resolve("example.yaml");
-        Files.writeString(example, page.substring(begin, page.indexOf("```", begin)));
-        assertThat(Suite.read(example).campaigns()).hasSize(Campaign.Kind.values().length);
-    }
-
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -201,17 +151,12 @@ final class NightlyCommandTest {
                 "budget: soon | suite.yaml:1: budget: 'soon' is not a duration",
                 "name: x | suite.yaml:1: campaigns is missing: add  campaigns: {",
                 "campaigns: {a: {weight: 2}} | the campaign \"a\" must have one of the keys sim,",
-                "campaigns: {a: {sim: registre}} | there is no workload \"registre\"",
-                "campaigns: {a: {sim: queue}} | ordeal-raft cannot run queue",
-                "campaigns: {a: {sim: register, time: 5}} | '5' is not a duration",
-                "campaigns: {a: {sim: register, bgu: x}} | has the key bgu, which is no option",
                 "campaigns: {a: {run: register, seeds: 1..9}} | has the key seeds, which is no option",
+                "campaigns: {a: {sim: register}} | this ordeal has no command sim",
                 "campaigns: {} | suite.yaml:1: there is no campaign",
-                "campaigns: {a: {run: register, faults: network:reorder}} | the process cluster cannot inject",
+                "campaigns: {a: {run: register, system: primary-backup, faults: network:reorder}} | the process cluster cannot inject",
                 "campaigns: {a: {plans: nowhere}} | there is no plan nowhere",
-                "campaigns: {a: {scoreboard: sim, bugs: nosuch}} | there is no bug",
-                "campaigns: {a: {board: nosuch}} | there is no row",
-                "campaigns: {a: {run: register, faults: kil}} | there is no fault \"kil\"",
+                "campaigns: {a: {run: register, system: primary-backup, faults: kil}} | there is no fault \"kil\"",
             })
     void aWrongSuiteIsRefusedBeforeTheNightBegins(String text, String problem) throws IOException {
         Path suite = folder.resolve("suite.yaml");

@@ -18,14 +18,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests `ordeal run --seeds`, with simulated nodes.
 final class SeveralRunsTest {
-    private static final String RUN = "run register --cluster sim --nodes 3 --time 2s --rate 100";
+    private static final String RUN =
+            "run register --system primary-backup --cluster sim --time 2s";
 
-    /// These seeds are undecided, violated, violated and undecided.
+    /// These seeds are undecided, violated, undecided and violated.
     private static final String STALE =
-            RUN + " --keys 1 --bug local-read --faults partition:leader --seeds 19..22";
+            RUN + " --rate 400 --keys 1 --bug backup-reads --faults partition:leader --seeds 8..11";
 
     /// In two seconds only some of the kinds have a turn: in 3, 4 and 5 together all, in 5 and 6 only kills.
-    private static final String MANY_FAULTS = RUN + " --faults partition,kill,pause,clock";
+    private static final String MANY_FAULTS =
+            RUN + " --rate 100 --faults partition,kill,pause,clock";
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -76,7 +78,7 @@ final class SeveralRunsTest {
                 .contains("2 not run: a run is violated, and there is no --keep-going");
         assertThat(last())
                 .isEqualTo("VIOLATED: 0 valid, 1 violated, 1 undecided, 0 failed, 2 not run");
-        String repeat = line("ordeal run .* --seed 20");
+        String repeat = line("ordeal run .* --seed 9");
         assertThat(repeat).doesNotContain("--seeds");
 
         assertThat(ordeal(STALE + " --keep-going --json")).isOne();
@@ -84,7 +86,7 @@ final class SeveralRunsTest {
         assertThat(lines).hasSize(4);
         for (int i = 0; i < 4; i++) {
             JsonNode summary = new ObjectMapper().readTree(lines.get(i)).path("summary");
-            assertThat(summary.path("seed").asInt()).isEqualTo(19 + i);
+            assertThat(summary.path("seed").asInt()).isEqualTo(8 + i);
         }
         assertThat(err.toString()).contains("VIOLATED: ", ", 0 not run");
     }
@@ -96,7 +98,7 @@ final class SeveralRunsTest {
 
         assertThat(ordeal(MANY_FAULTS + " --seeds 3..5")).as(out.toString()).isZero();
         assertThat(table()).hasSize(3).allMatch(line -> line.contains(" 0"));
-        assertThat(line("all 3 .*")).contains("clock 2, kill 3, partition 1, pause 2");
+        assertThat(line("all 3 .*")).contains("clock 1, kill 3, partition 1, pause 2");
         assertThat(last())
                 .isEqualTo("VALID: 3 valid, 0 violated, 0 undecided, 0 failed, 0 not run");
         // The record of each run keeps its verdict.
@@ -146,7 +148,8 @@ final class SeveralRunsTest {
     @Test
     void faultsThatAMachineCannotInjectAreNotRun() {
         String why = "2 not run: the process cluster cannot inject network reorder: ";
-        String reorder = "run register --faults network:reorder --seeds 1..4";
+        String reorder =
+                "run register --system primary-backup --faults network:reorder --seeds 1..4";
         assertThat(ordeal(reorder + " --shard 1/2")).isEqualTo(255);
         assertThat(out.toString()).contains(why);
         assertThat(results.resolve("runs")).isEmptyDirectory();

@@ -1,0 +1,124 @@
+package dev.ordeal.workloads.cli.night;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.Night.Seen;
+import dev.ordeal.results.night.Night.State;
+import dev.ordeal.results.night.Signatures;
+import dev.ordeal.workloads.cli.Main;
+import dev.ordeal.workloads.session.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Tests nights with the campaigns of the laboratory: swarms of our service, and boards of bugs.
+final class LaboratoryNightsTest {
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    @TempDir Path folder;
+
+    private int ordeal(String... arguments) {
+        out.getBuffer().setLength(0);
+        return Main.commandLine()
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true))
+                .execute(arguments);
+    }
+
+    private Night summary(String date) {
+        return Night.read(folder, date).orElseThrow();
+    }
+
+    private int night(String date, String bug) throws IOException {
+        Path suite = folder.resolve("suite.yaml");
+        Files.writeString(
+                suite,
+                """
+                name: rehearsal
+                campaigns:
+                  seeds:
+                    sim: register
+                    runs: 2
+                    %s
+                """
+                        .formatted(bug));
+        return ordeal(
+                "nightly",
+                suite.toString(),
+                "--date",
+                date,
+                "--revision",
+                "r-" + date,
+                "--results",
+                folder.toString());
+    }
+
+    /// Three nights: with a planted bug, the same again, and without it.
+    @Test
+    void aViolationIsNewThenKnownThenGone() throws IOException {
+        assertThat(night("2026-03-01", "bug: vote-in-memory")).isEqualTo(1);
+        Seen seen = summary("2026-03-01").signatures().getFirst();
+        assertThat(summary("2026-03-01").signatures()).containsExactly(seen);
+        assertThat(seen.state()).isEqualTo(State.NEW);
+        assertThat(seen.runs()).isGreaterThan(1);
+        assertThat(folder.resolve("nights/2026-03-01/summary.md"))
+                .content()
+                .contains("what each node believed:", "replay " + folder.resolve("plans"));
+        assertThat(folder.resolve("nights/2026-03-01/junit.xml")).content().contains("<failure");
+        assertThat(Signatures.read(folder).all().getFirst().smallest().repeats())
+                .contains("2 of 2");
+
+        assertThat(night("2026-03-02", "bug: vote-in-memory")).isZero();
+        assertThat(summary("2026-03-02").signatures())
+                .extracting(Seen::id, Seen::state)
+                .containsExactly(tuple(seen.id(), State.KNOWN));
+        assertThat(Signatures.read(folder).all().getFirst().count().nights()).isEqualTo(2);
+
+        assertThat(night("2026-03-03", "")).isZero();
+        assertThat(summary("2026-03-03").signatures())
+                .extracting(Seen::id, Seen::state)
+                .containsExactly(tuple(seen.id(), State.GONE));
+        assertThat(Signatures.read(folder).all().getFirst().count().last().revision())
+                .isEqualTo("r-2026-03-02");
+    }
+
+    @Test
+    void theSuitesOfTheRepositoryAndOfTheDocumentAreValid() throws IOException {
+        Path home = Path.of(System.getProperty("ordeal.home", ".."));
+        assertThat(Suite.read(home.resolve("suites/nightly.yaml")).campaigns()).isNotEmpty();
+        String page = Files.readString(home.resolve("docs/nightly.md"));
+        int begin = page.indexOf("```yaml\n") + "```yaml\n".length();
+        Path example = folder.resolve("example.yaml");
+        Files.writeString(example, page.substring(begin, page.indexOf("```", begin)));
+        assertThat(Suite.read(example).campaigns()).hasSize(Campaign.Kind.values().length);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "campaigns: {a: {sim: registre}} | there is no workload \"registre\"",
+                "campaigns: {a: {sim: queue}} | ordeal-raft cannot run queue",
+                "campaigns: {a: {sim: register, time: 5}} | '5' is not a duration",
+                "campaigns: {a: {sim: register, bgu: x}} | has the key bgu, which is no option",
+                "campaigns: {a: {scoreboard: sim, bugs: nosuch}} | there is no bug",
+                "campaigns: {a: {board: nosuch}} | there is no row",
+            })
+    void aWrongSuiteIsRefusedBeforeTheNightBegins(String text, String problem) throws IOException {
+        Path suite = folder.resolve("suite.yaml");
+        Files.writeString(suite, text);
+        assertThat(ordeal("nightly", suite.toString(), "--results", folder.toString()))
+                .isEqualTo(ExitCode.BAD_ARGUMENTS.number());
+        assertThat(err.toString()).contains(problem);
+        assertThat(folder.resolve("nights")).doesNotExist();
+    }
+}
