@@ -1,0 +1,101 @@
+package dev.ordeal.workloads.cli.night;
+
+import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.Progress;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// What a night has done so far. It is saved every few seconds and after each violation, so that an interrupted night can go on.
+final class Ledger {
+    private static final long SAVE_NANOS = 2_000_000_000L;
+
+    private final Progress begun;
+    private final Violations violations;
+    private final Path results;
+
+    private final Map<String, Night.Campaign> counts = new LinkedHashMap<>();
+    private final Map<String, Long> finishedRuns;
+    private final Set<String> ended;
+    private final Set<String> warnings;
+
+    private long savedNanos = System.nanoTime();
+    private long savedSightings;
+
+    Ledger(Progress begun, Violations violations, Path results) {
+        this.begun = begun;
+        this.violations = violations;
+        this.results = results;
+        this.finishedRuns = new HashMap<>(begun.done());
+        this.ended = new LinkedHashSet<>(begun.ended());
+        this.warnings = new LinkedHashSet<>(begun.night().warnings());
+        begun.night().campaigns().forEach(campaign -> counts.put(campaign.name(), campaign));
+    }
+
+    /// What was last saved of a campaign; empty if it has not begun.
+    Optional<Night.Campaign> counts(Campaign campaign) {
+        return Optional.ofNullable(counts.get(campaign.name()));
+    }
+
+    long finishedRuns(Campaign campaign) {
+        return finishedRuns.getOrDefault(campaign.name(), 0L);
+    }
+
+    void finishRun(Campaign campaign) {
+        finishedRuns.merge(campaign.name(), 1L, Long::sum);
+    }
+
+    boolean hasEnded(Campaign campaign) {
+        return ended.contains(campaign.name());
+    }
+
+    void end(Night.Campaign finalCounts) {
+        ended.add(finalCounts.name());
+        save(finalCounts);
+    }
+
+    void warn(String warning) {
+        warnings.add(warning);
+    }
+
+    boolean isSaveDue() {
+        return violations.sightings() > savedSightings
+                || System.nanoTime() - savedNanos > SAVE_NANOS;
+    }
+
+    /// @param current the counts of the campaign whose turn it is
+    void save(Night.Campaign current) {
+        counts.put(current.name(), current);
+        savedNanos = System.nanoTime();
+        savedSightings = violations.sightings();
+        progress().write(results);
+    }
+
+    Progress progress() {
+        Night night = begun.night();
+        Night soFar =
+                new Night(
+                        night.night(),
+                        night.suite(),
+                        night.revision(),
+                        night.startedAt(),
+                        night.endedAt(),
+                        night.exitCode(),
+                        night.sentence(),
+                        List.copyOf(counts.values()),
+                        List.of(),
+                        List.copyOf(warnings));
+        return new Progress(
+                begun.input(),
+                begun.before(),
+                soFar,
+                finishedRuns,
+                List.copyOf(ended),
+                violations.ofTonight());
+    }
+}

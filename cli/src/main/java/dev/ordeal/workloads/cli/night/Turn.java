@@ -1,0 +1,114 @@
+package dev.ordeal.workloads.cli.night;
+
+import dev.ordeal.results.night.Night;
+import dev.ordeal.workloads.session.ExitCode;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The turn of one campaign in a night: its time, its seeds, and what its runs have counted.
+final class Turn {
+    private final Campaign campaign;
+    private final Ledger ledger;
+    private final SeedOrder seeds;
+    private final double budgetSeconds;
+    private final double earlierSeconds;
+    private final long beganNanos = System.nanoTime();
+    private final Map<ExitCode, Long> verdicts = new EnumMap<>(ExitCode.class);
+    private final Map<String, Long> coverage = new LinkedHashMap<>();
+
+    /// The seeds that failed in earlier nights, then fresh ones.
+    record SeedOrder(List<Long> failed, long firstFresh) {
+        long at(long place) {
+            return place < failed.size()
+                    ? failed.get((int) place)
+                    : firstFresh + place - failed.size();
+        }
+    }
+
+    /// Goes on with the counts in the ledger, if the night was interrupted in this turn.
+    Turn(Campaign campaign, Ledger ledger, SeedOrder seeds, double budgetSeconds) {
+        this.campaign = campaign;
+        this.ledger = ledger;
+        this.seeds = seeds;
+        this.budgetSeconds = budgetSeconds;
+        Night.Campaign earlier = ledger.counts(campaign).orElse(null);
+        this.earlierSeconds = earlier == null ? 0 : earlier.seconds();
+        if (earlier != null) {
+            verdicts.put(ExitCode.VALID, earlier.valid());
+            verdicts.put(ExitCode.VIOLATED, earlier.violated());
+            verdicts.put(ExitCode.UNDECIDED, earlier.undecided());
+            verdicts.put(ExitCode.FAILED, earlier.failed());
+            coverage.putAll(earlier.coverage());
+        }
+    }
+
+    Campaign campaign() {
+        return campaign;
+    }
+
+    SeedOrder seeds() {
+        return seeds;
+    }
+
+    void count(ExitCode result) {
+        verdicts.merge(result, 1L, Long::sum);
+    }
+
+    void count(String event, long times) {
+        coverage.merge(event, times, Long::sum);
+    }
+
+    void countEffective(String kindOfFault, long times) {
+        count(Night.Campaign.EFFECTIVE + kindOfFault, times);
+    }
+
+    @SuppressWarnings("AnnotateFormatMethod") // Its annotation is not on the class path.
+    void warn(String format, @Nullable Object... values) {
+        ledger.warn(campaign.name() + ": " + String.format(Locale.ROOT, format, values));
+    }
+
+    private double seconds() {
+        return earlierSeconds + (System.nanoTime() - beganNanos) / 1e9;
+    }
+
+    double secondsLeft() {
+        return budgetSeconds - seconds();
+    }
+
+    long finishedRuns() {
+        return ledger.finishedRuns(campaign);
+    }
+
+    boolean hasRunsLeft() {
+        return finishedRuns() < campaign.maxRuns();
+    }
+
+    /// Counts a finished run. Progress is saved only between runs, so that their number always fits what was counted.
+    ///
+    /// @return whether another run may follow
+    boolean finishRun() {
+        ledger.finishRun(campaign);
+        if (ledger.isSaveDue()) {
+            ledger.save(counts());
+        }
+        return secondsLeft() > 0 && hasRunsLeft();
+    }
+
+    Night.Campaign counts() {
+        return new Night.Campaign(
+                campaign.name(),
+                campaign.kind().key(),
+                verdicts.values().stream().mapToLong(Long::longValue).sum(),
+                verdicts.getOrDefault(ExitCode.VALID, 0L),
+                verdicts.getOrDefault(ExitCode.VIOLATED, 0L),
+                verdicts.getOrDefault(ExitCode.UNDECIDED, 0L),
+                verdicts.getOrDefault(ExitCode.FAILED, 0L),
+                seconds(),
+                budgetSeconds,
+                coverage);
+    }
+}
