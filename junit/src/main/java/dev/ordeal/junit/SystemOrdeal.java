@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -38,12 +39,12 @@ public final class SystemOrdeal {
     private String faults = "none";
     private Duration time = Duration.ofSeconds(10);
     private FaultPace pace = FaultPace.USUAL;
-    private Duration timeout = Duration.ofSeconds(1);
+    private Duration timeout = Duration.ofSeconds(RunDefaults.TIMEOUT_SECONDS);
     private int nodes;
-    private int clients = 15;
-    private double rate = 150;
-    private int keys = 10;
-    private ClusterKind cluster = ClusterKind.PROCESS;
+    private int clients = RunDefaults.CLIENTS;
+    private double rate = RunDefaults.RATE;
+    private int keys = RunDefaults.KEYS;
+    private ClusterKind cluster = RunDefaults.CLUSTER;
     private final List<String> allowed = new ArrayList<>();
     @Nullable JudgedRun judged;
 

@@ -20,6 +20,7 @@ import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.ShardOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -197,12 +198,12 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "N",
             description =
                     "The number of clients, spread over the nodes. Each has at most one open operation. Default: ${DEFAULT-VALUE}.")
-    private int clients = 15;
+    private int clients = RunDefaults.CLIENTS;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            defaultValue = "150",
+            defaultValue = "" + RunDefaults.RATE,
             description =
                     "Operations started per second, by all clients together. Slow answers do not lower the rate while a client is free. Default: ${DEFAULT-VALUE}.")
     private double rate;
@@ -211,12 +212,12 @@ public final class RunCommand extends OrdealCommand {
             names = "--keys",
             paramLabel = "N",
             description = "The number of keys. Default: ${DEFAULT-VALUE}.")
-    private int keys = 10;
+    private int keys = RunDefaults.KEYS;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            defaultValue = "1s",
+            defaultValue = RunDefaults.TIMEOUT_SECONDS + "s",
             description = "How long a client waits for an answer. Default: ${DEFAULT-VALUE}.")
     private Duration timeout;
 
@@ -234,7 +235,7 @@ public final class RunCommand extends OrdealCommand {
                 "virtual: any programs as they are, each on a simulated machine, in virtual time; as repeatable (Linux).",
                 "jvm: as Java programs, all in one JVM and in virtual time; as repeatable."
             })
-    private String cluster = "process";
+    private String cluster = RunDefaults.CLUSTER.toString();
 
     @Option(
             names = "--bug",
