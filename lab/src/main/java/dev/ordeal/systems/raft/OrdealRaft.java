@@ -19,6 +19,7 @@ import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.RepeatedRequests;
+import dev.ordeal.nemesis.system.SystemOption;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.WallClocks;
 import dev.ordeal.node.client.AdminRequest;
@@ -188,6 +189,28 @@ public record OrdealRaft(
     @Override
     public String name() {
         return "ordeal-raft";
+    }
+
+    /// They reach real nodes through [dev.ordeal.systems.raft.sim.SimulatedRaft#onRealNodes], as the settings of a plan do.
+    @Override
+    public List<SystemOption> options() {
+        return List.of(
+                SystemOption.oneOf(
+                        "fsync",
+                        List.of("on", "off"),
+                        "Whether the nodes of our own service sync writes to disk before they answer."),
+                SystemOption.number(
+                        "snapshot-entries",
+                        Settings.defaults().snapshotEntries(),
+                        "The number of log entries between two snapshots of a node of our own service."),
+                SystemOption.number(
+                        "max-sessions",
+                        SessionLimits.DEFAULT.most(),
+                        "The number of clients' sessions that our own service remembers. With few, most sessions end early."),
+                SystemOption.number(
+                        "segment-bytes",
+                        Disk.SEGMENT_BYTES,
+                        "The size at which the log of a node of our own service continues in a new file."));
     }
 
     @Override

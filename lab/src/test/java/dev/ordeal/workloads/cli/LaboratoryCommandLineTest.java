@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.node.bug.Bug;
 import dev.ordeal.node.bug.Bugs;
+import dev.ordeal.systems.raft.sim.RaftTuning;
 import dev.ordeal.workloads.board.Recipe;
 import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.terminal.CommandSource;
@@ -237,5 +238,33 @@ final class LaboratoryCommandLineTest {
                 .containsExactly("pause one", "pause leader");
         assertThat(spec.bug()).isEqualTo("local-read");
         assertThat(spec.fsync()).isFalse();
+    }
+
+    private static Scenario scenario(String options) {
+        RunCommand command = parsed(("register --cluster sim --time 1s " + options).split(" "));
+        return PlanJson.read(PlanJson.write(command.scenario(command.spec())));
+    }
+
+    private static List<Integer> limits(Scenario scenario) {
+        RaftTuning tuning = (RaftTuning) scenario.conditions().tuning();
+        return List.of(
+                tuning.settings().snapshotEntries(), tuning.maxSessions(), tuning.segmentBytes());
+    }
+
+    @Test
+    void optionsOfOurServiceAreInThePlan() {
+        Scenario chosen =
+                scenario("--fsync off --snapshot-entries 20 --max-sessions 3 --segment-bytes 400");
+        assertThat(chosen.spec().fsync()).isFalse();
+        assertThat(limits(chosen)).containsExactly(20, 3, 400);
+        assertThat(limits(scenario("--fsync on"))).containsExactly(10_000, 65_536, 16_777_216);
+    }
+
+    @Test
+    void otherSystemsIgnoreTheLimitsOfOurServiceAndRefuseToStopSyncing() {
+        assertThat(parsed("register", "--system=etcd", "--max-sessions=3").spec().system())
+                .isEqualTo("etcd");
+        assertThat(ordeal("run", "register", "--system=etcd", "--fsync=off")).isEqualTo(254);
+        assertThat(err.toString()).contains("--fsync off is for ordeal-raft only");
     }
 }

@@ -2,8 +2,10 @@ package dev.ordeal.nemesis.simulated;
 
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// A system whose nodes can run in virtual time. It has no state; a [Deployment] has the state of one run.
 public interface SimulatedSystem {
@@ -19,6 +21,18 @@ public interface SimulatedSystem {
     /// The tuning of a run that is not drawn, such as that of `ordeal run`.
     default Tuning usual(long seed, boolean clockFaults) {
         return tuning();
+    }
+
+    /// The same tuning with the [options][TestedSystem#options] of a run. By default it is [#limited], if the run has these three options.
+    ///
+    /// @param values the values of the options, by name
+    default Tuning withOptions(Tuning tuning, Map<String, String> values) {
+        int[] limits =
+                Stream.of("snapshot-entries", "max-sessions", "segment-bytes")
+                        .filter(values::containsKey)
+                        .mapToInt(name -> Integer.parseInt(values.get(name)))
+                        .toArray();
+        return limits.length == 3 ? limited(tuning, limits[0], limits[1], limits[2]) : tuning;
     }
 
     /// The same tuning with limits that a user chose, as far as the system has them: the log entries between two snapshots, the clients'

@@ -32,6 +32,18 @@ public interface TestedSystem {
         throw new IllegalArgumentException(name() + " has no mode " + mode);
     }
 
+    /// The options that the system adds to `ordeal run`. They change how its nodes work, and not what it claims.
+    default List<SystemOption> options() {
+        return List.of();
+    }
+
+    /// The same system for a run on real nodes.
+    ///
+    /// @param values a value for each of its [#options], by name
+    default TestedSystem withOptions(Map<String, String> values) {
+        return this;
+    }
+
     /// The available versions, the usual one first. Empty: only the installed version.
     default List<String> versions() {
         return List.of();

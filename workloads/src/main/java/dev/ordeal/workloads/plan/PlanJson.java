@@ -304,7 +304,9 @@ public final class PlanJson {
                         plan.demands(),
                         plan.finalReads());
         try {
-            return lines(JSON.valueToTree(file));
+            ObjectNode tree = JSON.valueToTree(file);
+            tree.set("spec", OptionsJson.written(scenario.spec()));
+            return lines(tree);
         } catch (JacksonException e) {
             throw new IllegalStateException("this plan cannot be written", e);
         }
@@ -329,6 +331,9 @@ public final class PlanJson {
     private static JsonNode completed(JsonNode plan) {
         complete(plan.path("arrivals"), "retries", JSON.createArrayNode());
         complete(plan.path("strikes"), "moment", NullNode.instance);
+        if (plan.path("spec") instanceof ObjectNode spec) {
+            OptionsJson.complete(spec);
+        }
         if (plan.path("version").intValue() < VERSION
                 && plan.path("spec") instanceof ObjectNode spec
                 && plan.path("conditions") instanceof ObjectNode conditions) {

@@ -14,10 +14,12 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param faults the variants that strikes may use; empty: no faults
 /// @param time the duration of load and faults, without healing, final reads and judging
 /// @param clients the number of clients, each with at most one open operation; client `i` is connected to node `i mod nodes`
-/// @param fsync whether the nodes of our own service sync writes to disk before they answer
+/// @param options the chosen values of [options that systems bring][TestedSystem#options], by name; a system ignores those of others
 /// @param stopOnViolation whether a violation that is found during the load ends the load
 public record RunSpec(
         Workload workload,
@@ -44,12 +46,17 @@ public record RunSpec(
         Duration timeout,
         ClusterKind cluster,
         @Nullable String bug,
-        boolean fsync,
+        Map<String, String> options,
         boolean stopOnViolation) {
     public static final String DEFAULT_SYSTEM = "ordeal-raft";
 
     /// The checks that need the streams of the nodes.
     public static final List<String> FROM_NODES = List.of("commit", "election");
+
+    /// The option that plans and records have a field for.
+    static final String FSYNC = "fsync";
+
+    static final String OFF = "off";
 
     public enum ClusterKind {
         SIM,
@@ -88,7 +95,8 @@ public record RunSpec(
     /// @throws IllegalArgumentException with a message for the user, which names the wrong option
     public RunSpec {
         faults = List.copyOf(faults);
-        requireSystem(system, workload, nodes, cluster, bug, fsync);
+        options = Collections.unmodifiableMap(new TreeMap<>(options));
+        requireSystem(system, workload, nodes, cluster, bug, !OFF.equals(options.get(FSYNC)));
         requireUpTo(ClusterSpec.MOST, "--nodes", nodes);
         requireUpTo(1_000, "--clients", clients);
         require(
@@ -107,6 +115,44 @@ public record RunSpec(
                 !workload.readsEveryNode() || clients >= nodes,
                 "%s reads from every node at the end: --clients must be at least %s, the number of nodes"
                         .formatted(workload.name(), nodes));
+    }
+
+    /// A run with the usual value of each option of its system but `fsync`.
+    public RunSpec(
+            Workload workload,
+            String system,
+            List<Fault> faults,
+            Duration time,
+            long seed,
+            int nodes,
+            int clients,
+            double rate,
+            int keys,
+            Duration timeout,
+            ClusterKind cluster,
+            @Nullable String bug,
+            boolean fsync,
+            boolean stopOnViolation) {
+        this(
+                workload,
+                system,
+                faults,
+                time,
+                seed,
+                nodes,
+                clients,
+                rate,
+                keys,
+                timeout,
+                cluster,
+                bug,
+                fsync ? Map.of() : Map.of(FSYNC, OFF),
+                stopOnViolation);
+    }
+
+    /// Whether nodes sync writes to disk before they answer, as far as an option says so.
+    public boolean fsync() {
+        return !OFF.equals(options.get(FSYNC));
     }
 
     private static void requireSystem(
@@ -279,7 +325,7 @@ public record RunSpec(
                 timeout,
                 cluster,
                 bug,
-                fsync,
+                options,
                 stopOnViolation);
     }
 

@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.process.ProcessCluster;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.nemesis.system.ContainerImage;
+import dev.ordeal.nemesis.system.SystemOption;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -67,10 +68,12 @@ public final class LiveClusters {
         RunSpec spec = scenario.spec();
         Tuning tuning = scenario.conditions().tuning();
         Optional<String> bug = Optional.ofNullable(spec.bug());
-        return SimulatedSystems.named(spec.system())
-                .flatMap(it -> it.onRealNodes(tuning, spec.seed(), spec.fsync(), bug))
-                .or(() -> Systems.named(spec.system()))
-                .orElseThrow();
+        TestedSystem system =
+                SimulatedSystems.named(spec.system())
+                        .flatMap(it -> it.onRealNodes(tuning, spec.seed(), spec.fsync(), bug))
+                        .or(() -> Systems.named(spec.system()))
+                        .orElseThrow();
+        return system.withOptions(SystemOption.values(system.options(), spec.options()));
     }
 
     /// Selects the kind of cluster that can run the system on this machine and inject the most of these faults. Among equal ones

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.doctor;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
+import dev.ordeal.nemesis.system.SystemOption;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.cli.terminal.Choices;
@@ -87,6 +88,9 @@ public final class SystemsCommand extends OrdealCommand {
         Map<String, Object> modes = new TreeMap<>();
         all.forEach(version -> version.modes().forEach(modes::putIfAbsent));
         modes.forEach((mode, change) -> out.printf("  --mode %s: %s%n", mode, change));
+        for (SystemOption option : system.options()) {
+            out.printf("  --%s: %s%n", option.name(), option.description());
+        }
     }
 
     private static String state(Download download) {

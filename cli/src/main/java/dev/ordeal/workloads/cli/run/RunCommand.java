@@ -18,6 +18,7 @@ import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.MasterOption;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.ShardOption;
+import dev.ordeal.workloads.cli.terminal.SystemOptions;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.RunDefaults;
@@ -245,33 +246,7 @@ public final class RunCommand extends OrdealCommand {
                     "Run our own service with this planted bug in every node; ordeal bugs lists the names.")
     private @Nullable String bug;
 
-    @Option(
-            names = "--fsync",
-            paramLabel = "on|off",
-            description =
-                    "Whether the nodes of our own service sync writes to disk before they answer. Default: ${DEFAULT-VALUE}.")
-    private String fsync = "on";
-
-    @Option(
-            names = "--snapshot-entries",
-            paramLabel = "N",
-            description =
-                    "The number of log entries between two snapshots of a node of our own service. Default: ${DEFAULT-VALUE}.")
-    private int snapshotEntries = 10_000;
-
-    @Option(
-            names = "--max-sessions",
-            paramLabel = "N",
-            description =
-                    "The number of clients' sessions that our own service remembers. With few, most sessions end early. Default: ${DEFAULT-VALUE}.")
-    private int maxSessions = 65_536;
-
-    @Option(
-            names = "--segment-bytes",
-            paramLabel = "N",
-            description =
-                    "The size at which the log of a node of our own service continues in a new file. Default: ${DEFAULT-VALUE}.")
-    private int segmentBytes = 16_777_216;
+    @Mixin private SystemOptions systemOptions;
 
     @Option(
             names = "--load",
@@ -378,7 +353,9 @@ public final class RunCommand extends OrdealCommand {
     private Tuning tuning(RunSpec spec) {
         Tuning tuning = Simulation.tuning(spec);
         return SimulatedSystems.named(spec.system())
-                .map(it -> it.limited(tuning, snapshotEntries, maxSessions, segmentBytes))
+                .map(simulated ->
+                        simulated.withOptions(
+                                tuning, systemOptions.values(Choices.system(spec.system()))))
                 .orElse(tuning);
     }
 
@@ -425,11 +402,8 @@ public final class RunCommand extends OrdealCommand {
         String systemName = chosen == null ? inVersion : inVersion + Systems.MODE + chosen;
         TestedSystem tested = Choices.system(systemName);
         new Choices.PlantedBugs().require("bug", bug);
-        requireOneOf("--fsync", fsync, "on", "off");
-        requireOneOf("--load", load, DRAWN, PLAIN);
-        requirePositive("--snapshot-entries", snapshotEntries);
-        requirePositive("--max-sessions", maxSessions);
-        requirePositive("--segment-bytes", segmentBytes);
+        new Choices(() -> List.of(DRAWN, PLAIN)).requireFor("--load", load);
+        Map<String, String> options = systemOptions.chosen(tested);
         return WrongArgument.ifRefused(() -> {
             ClusterKind kind = cluster(systemName, tested);
             List<Fault> possible = possible(kind, systemName, Faults.parse(faults));
@@ -446,22 +420,9 @@ public final class RunCommand extends OrdealCommand {
                     timeout,
                     kind,
                     bug,
-                    fsync.equals("on"),
+                    options,
                     stopOnViolation);
         });
-    }
-
-    private static void requireOneOf(String option, String typed, String... words) {
-        if (!List.of(words).contains(typed)) {
-            throw new Choices(() -> List.of(words))
-                    .refusal("%s is not \"%s\"".formatted(option, typed), typed);
-        }
-    }
-
-    private static void requirePositive(String option, int number) {
-        if (number < 1) {
-            throw new WrongArgument(option + " must be at least 1, not " + number);
-        }
     }
 
     public String repeat(RunSpec spec) {

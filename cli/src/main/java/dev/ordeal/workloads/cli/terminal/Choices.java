@@ -70,6 +70,12 @@ public class Choices implements Iterable<String> {
         }
     }
 
+    public final void requireFor(String option, String typed) {
+        if (!words.get().contains(typed)) {
+            throw refusal("%s is not \"%s\"".formatted(option, typed), typed);
+        }
+    }
+
     public final WrongArgument refusal(String problem, String typed) {
         List<String> all = words.get();
         String guess = Closest.suggestion(typed, all);

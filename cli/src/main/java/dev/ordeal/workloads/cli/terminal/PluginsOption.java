@@ -54,6 +54,7 @@ public final class PluginsOption {
         requireDifferent("workloads", Choices.names(Workload.all(), Workload::name));
         requireDifferent("faults", Choices.names(Faults.all(), Fault::text));
         requireDifferent("systems", Systems.names());
+        SystemOptions.refresh(command.commandLine().getCommandSpec());
     }
 
     private void requireDifferent(String what, List<String> names) {

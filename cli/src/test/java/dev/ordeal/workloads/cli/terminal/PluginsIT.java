@@ -2,7 +2,10 @@ package dev.ordeal.workloads.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.nemesis.system.SystemOption;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.cli.Main;
+import dev.ordeal.workloads.plan.NeverStarted;
 import dev.ordeal.workloads.workload.Register;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.IOException;
@@ -83,5 +86,33 @@ final class PluginsIT {
                                 "--plugins",
                                 folder.toString()))
                 .contains("two workloads are named register");
+    }
+
+    public static final class Sharded extends NeverStarted {
+        @Override
+        public String name() {
+            return "sharded";
+        }
+
+        @Override
+        public List<SystemOption> options() {
+            return List.of(SystemOption.number("ranges", 4, "The number of ranges of sharded."));
+        }
+    }
+
+    @Test
+    void bringsTheOptionsOfItsSystems() throws IOException {
+        String[] run = {
+            "run",
+            "register",
+            "--plugins",
+            folder.toString(),
+            "--system",
+            "sharded",
+            "--ranges",
+            "0"
+        };
+        assertThat(ordeal(TestedSystem.class, Sharded.class, run))
+                .contains("--ranges must be at least 1, not 0");
     }
 }
