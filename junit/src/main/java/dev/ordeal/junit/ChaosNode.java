@@ -17,7 +17,7 @@ public interface ChaosNode {
         return new ContainerNode(container, port);
     }
 
-    /// A process of this machine.
+    /// A process of this machine. [#kill()] ends it, or the one that has followed it; if nobody does, it ends with this JVM.
     ///
     /// @param start starts the process again after it was killed, with its data
     static ChaosNode of(Process process, Callable<Process> start, Address address) {

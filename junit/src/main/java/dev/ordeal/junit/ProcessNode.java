@@ -37,6 +37,7 @@ final class ProcessNode implements ChaosNode {
         this.starter = start;
         this.address = address;
         this.links = links;
+        LeftProcesses.add(process);
         follow();
     }
 
@@ -88,6 +89,7 @@ final class ProcessNode implements ChaosNode {
         earlier = log();
         try {
             process = starter.call();
+            LeftProcesses.add(process);
             follow();
         } catch (IOException e) {
             throw e;

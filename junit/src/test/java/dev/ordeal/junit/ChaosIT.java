@@ -5,6 +5,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 
 import dev.ordeal.nemesis.cluster.FreePorts;
 import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.Launch;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -224,5 +226,33 @@ final class ChaosIT {
     @Test
     void whatCannotBeDoneToAProcessIsSaid() {
         assertThat(message(run("clocksAreLeftAlone"))).contains("clock jump is not possible: ");
+    }
+
+    /// Starts a node again after a kill, prints the id of the new process, and ends without ending it.
+    static final class Forgetful {
+        public static void main(String[] arguments) throws Exception {
+            List<Process> started = new ArrayList<>();
+            Callable<Process> start =
+                    () -> {
+                        started.add(new ProcessBuilder("sleep", "600").start());
+                        return started.getLast();
+                    };
+            ChaosNode node = ChaosNode.of(start.call(), start, new Address("127.0.0.1", 1));
+            node.kill();
+            node.start();
+            System.out.println(started.getLast().pid());
+        }
+
+        private Forgetful() {}
+    }
+
+    @Test
+    void aProcessThatNobodyEndedEndsWithTheJvmOfTheTests() throws Exception {
+        Process tests = new ProcessBuilder(Launch.java(Forgetful.class).command()).start();
+        long pid = Long.parseLong(tests.inputReader().readLine());
+        assertThat(tests.waitFor()).isZero();
+        Optional<ProcessHandle> survivor = ProcessHandle.of(pid);
+        survivor.ifPresent(ProcessHandle::destroyForcibly);
+        assertThat(survivor).isEmpty();
     }
 }
