@@ -170,7 +170,8 @@ final class VirtualTest {
         return why + "\n  " + String.join("\n  ", simulation.world.scheduler.waiting());
     }
 
-    /// What JUnit does.
+    /// What JUnit does. Its launcher is not used: it must have the version of the user's engine, which only the user's build knows, and it
+    /// would run the user's other extensions and its own code in virtual time, where each of their steps changes what a seed does.
     private void test(Class<?> type) throws NoSuchMethodException {
         Method method =
                 AnnotationSupport.findAnnotatedMethods(type, OrdealTest.class, TOP_DOWN).stream()
