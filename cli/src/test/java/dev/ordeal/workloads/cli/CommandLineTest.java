@@ -225,6 +225,14 @@ final class CommandLineTest {
     }
 
     @Test
+    void systemWithoutAnImageIsRefusedBeforeDockerIsAsked() {
+        String run = "run register --system primary-backup --cluster docker --results " + folder;
+        assertThat(ordeal(run.split(" "))).isEqualTo(255);
+        assertThat(err.toString()).contains("primary-backup has no container image");
+        assertThat(out.toString()).doesNotContain("Docker engine");
+    }
+
+    @Test
     void reportsAnUnwritableResultsFolderInOneLine() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "");
         assertThat(

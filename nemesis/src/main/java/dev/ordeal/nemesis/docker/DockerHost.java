@@ -114,15 +114,16 @@ final class DockerHost extends PublishedHost<String> {
 
     @Override
     public void prepare() {
+        // Before the engine is asked for anything, which may take a minute.
+        if (!(spec.system() instanceof ContainerImage container)) {
+            throw new ClusterException(
+                    spec.system().name() + " has no container image: use --cluster process");
+        }
         DockerClient docker = connect();
         int left = LabelledResources.removeOrphans(docker);
         if (left > 0) {
             String runs = left == 1 ? "run" : "runs";
             spec.notes().accept("removed the containers of " + left + " earlier, killed " + runs);
-        }
-        if (!(spec.system() instanceof ContainerImage container)) {
-            throw new ClusterException(
-                    spec.system().name() + " has no container image: use --cluster process");
         }
         NodeImage image = NodeImage.of(container.imageFolder(), docker);
         watchdog = Watchdog.start(LabelledResources.class, belongings.run());
