@@ -8,6 +8,7 @@ import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.workload.Workload;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -68,6 +69,17 @@ final class CommandLineTest {
             return;
         }
         assertThat(out.toString()).isEqualTo(resource(name));
+    }
+
+    @Test
+    void helpOfRunExplainsEveryWorkload() {
+        assertThat(ordeal("run", "--help")).isZero();
+        String workloads = out.toString().substring(0, out.toString().indexOf("  --system=NAME"));
+        for (Workload workload : Workload.all()) {
+            assertThat(workloads)
+                    .as("a line for it in the description of WORKLOAD, in RunCommand")
+                    .containsPattern(" " + workload.name() + "(, [a-z-]+)*: ");
+        }
     }
 
     private static String resource(String name) throws IOException {
