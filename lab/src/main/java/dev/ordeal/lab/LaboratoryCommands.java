@@ -28,4 +28,14 @@ public final class LaboratoryCommands implements CommandSource {
         commands.put("bench", BenchCommand::new);
         return commands;
     }
+
+    @Override
+    public boolean startsAlone(String command) {
+        return command.equals("node");
+    }
+
+    @Override
+    public Map<String, String> campaigns() {
+        return Map.of("scoreboard", "planted-bugs", "board", "real-bugs");
+    }
 }

@@ -87,8 +87,12 @@ public final class Main {
         return switch (name) {
             case "check" -> Optional.of(CheckCommand.class);
             case "verify" -> Optional.of(VerifyCommand.class);
-            case "node" -> Optional.ofNullable(CommandSource.found().get(name)).map(Supplier::get);
-            default -> Optional.empty();
+            default ->
+                    CommandSource.sources().stream()
+                            .filter(source -> source.startsAlone(name))
+                            .findFirst()
+                            .map(source -> source.commands().get(name))
+                            .map(Supplier::get);
         };
     }
 

@@ -51,14 +51,10 @@ final class BoardSearch {
     }
 
     private void addFalseAlarm(Campaign campaign, String bug) {
-        Campaign.Kind kind = campaign.kind();
-        String cluster = String.join(",", campaign.subjects());
-        List<String> chosen =
-                kind == Campaign.Kind.SCOREBOARD
-                        ? List.of(kind.command(), "--cluster", cluster, "--bugs", bug)
-                        : List.of(kind.command(), "--rows", bug);
         String sentence = "a violation was found in a system without the bug: " + bug;
-        Signature signature = new Signature("", kind.key(), "false alarm", bug, List.of());
-        violations.add(campaign, signature, sentence, Program.command(chosen), List.of());
+        Signature signature =
+                new Signature("", campaign.kind().key(), "false alarm", bug, List.of());
+        violations.add(
+                campaign, signature, sentence, Program.command(campaign.ofBug(bug)), List.of());
     }
 }

@@ -11,6 +11,9 @@ public interface BugSearch {
         /// The arguments that choose the subjects of a campaign.
         List<String> choosing(List<String> subjects);
 
+        /// The arguments that choose one bug among the subjects of a campaign.
+        List<String> choosingOne(List<String> subjects, String bug);
+
         /// The search with the parsed arguments.
         BugSearch inParts() throws IOException;
     }

@@ -43,7 +43,7 @@ record Campaign(
         options = Map.copyOf(options);
     }
 
-    /// The options of `ordeal sim` that a suite may set. A night chooses the seeds itself.
+    /// The options that a campaign of simulations may set. A night chooses the seeds itself.
     private static final Set<String> OF_SEEDS = Set.of("time", "bug", "against");
 
     enum Kind {
@@ -60,12 +60,12 @@ record Campaign(
             return name().toLowerCase(Locale.ROOT);
         }
 
+        /// The name of the command that carries it out.
         String command() {
-            return switch (this) {
-                case SCOREBOARD -> "planted-bugs";
-                case BOARD -> "real-bugs";
-                case SIM, RUN, PLANS -> key();
-            };
+            return CommandSource.sources().stream()
+                    .flatMap(source -> Stream.ofNullable(source.campaigns().get(key())))
+                    .findFirst()
+                    .orElse(key());
         }
     }
 
@@ -134,6 +134,13 @@ record Campaign(
         return command.inParts();
     }
 
+    /// The command and its arguments that search for one bug of this campaign.
+    List<String> ofBug(String bug) {
+        List<String> arguments = new ArrayList<>(List.of(kind.command()));
+        arguments.addAll(((BugSearch.Command) command()).choosingOne(subjects, bug));
+        return arguments;
+    }
+
     /// The command of another jar that carries out this kind.
     private Object command() {
         return Objects.requireNonNull(CommandSource.found().get(kind.command())).get();
@@ -168,7 +175,7 @@ record Campaign(
         return Draw.of(workload, seed, time(), bug());
     }
 
-    /// The arguments of `ordeal sim` for seeds of this campaign.
+    /// The arguments of its command for seeds of this campaign.
     List<String> ofSeeds(String workload, String seeds) {
         List<String> arguments = new ArrayList<>(List.of(workload, "--seeds", seeds));
         Stream.of("bug", "time")

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.cli.terminal;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
@@ -10,9 +11,25 @@ public interface CommandSource {
     /// Creates the commands, by their names: objects with picocli's annotations. The help lists them in this order.
     Map<String, Supplier<Object>> commands();
 
+    /// Whether this command must start quickly and needs no other, so that no other is loaded for it.
+    default boolean startsAlone(String command) {
+        return false;
+    }
+
+    /// By the key of a campaign in a suite: the command that carries it out, where that has another name.
+    default Map<String, String> campaigns() {
+        return Map.of();
+    }
+
+    static List<CommandSource> sources() {
+        return ServiceLoader.load(CommandSource.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .toList();
+    }
+
     static Map<String, Supplier<Object>> found() {
-        Map<String, Supplier<Object>> all = new LinkedHashMap<>();
-        ServiceLoader.load(CommandSource.class).forEach(source -> all.putAll(source.commands()));
-        return all;
+        Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
+        sources().forEach(source -> commands.putAll(source.commands()));
+        return commands;
     }
 }

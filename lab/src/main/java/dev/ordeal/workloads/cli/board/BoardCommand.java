@@ -144,6 +144,11 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
         return rows.equals("all") ? List.of() : List.of("--rows", rows);
     }
 
+    @Override
+    public List<String> choosingOne(List<String> subjects, String bug) {
+        return List.of("--rows", bug);
+    }
+
     /// The same search for one bug at a time.
     @Override
     public BugSearch inParts() throws IOException {

@@ -141,6 +141,11 @@ public final class ScoreboardCommand implements Callable<Integer>, BugSearch.Com
         return List.of("--cluster", String.join(",", subjects));
     }
 
+    @Override
+    public List<String> choosingOne(List<String> subjects, String bug) {
+        return List.of("--cluster", String.join(",", subjects), "--bugs", bug);
+    }
+
     /// The same search for one bug at a time.
     @Override
     public BugSearch inParts() throws IOException {
