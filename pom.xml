@@ -42,6 +42,7 @@
     <module>workloads</module>
     <module>junit</module>
     <module>cli</module>
+    <module>plugins</module>
     <module>node</module>
     <module>lab</module>
     <module>proofs</module>
@@ -179,6 +180,11 @@
       <dependency>
         <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>ordeal-plugins</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

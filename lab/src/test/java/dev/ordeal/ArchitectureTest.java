@@ -43,6 +43,7 @@ final class ArchitectureTest {
                     "workloads",
                     "junit",
                     "cli",
+                    "plugins",
                     "node",
                     "lab");
 
@@ -134,6 +135,10 @@ final class ArchitectureTest {
                         "checker", "virtual", "nemesis", "systems", "record", "workloads")
                 .whereLayer("cli")
                 .mayOnlyAccessLayers("checker", "nemesis", "systems", "record", "workloads")
+                .whereLayer("plugins")
+                .mayOnlyAccessLayers("checker", "nemesis", "systems", "record", "workloads", "cli")
+                .whereLayer("plugins")
+                .mayNotBeAccessedByAnyLayer()
                 .ensureAllClassesAreContainedInArchitecture()
                 .check(ALL);
     }

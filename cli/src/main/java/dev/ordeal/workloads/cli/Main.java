@@ -13,9 +13,7 @@ import dev.ordeal.workloads.cli.doctor.SystemsCommand;
 import dev.ordeal.workloads.cli.init.ClassPathCommand;
 import dev.ordeal.workloads.cli.init.CompletionCommand;
 import dev.ordeal.workloads.cli.init.InitCommand;
-import dev.ordeal.workloads.cli.night.BisectCommand;
 import dev.ordeal.workloads.cli.night.NightlyCommand;
-import dev.ordeal.workloads.cli.results.ExportCommand;
 import dev.ordeal.workloads.cli.results.ResultsCommand;
 import dev.ordeal.workloads.cli.results.ServeCommand;
 import dev.ordeal.workloads.cli.results.TimingCommand;
@@ -64,10 +62,20 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Main {
     /// In the order in which the help lists them, before the commands of other jars.
     private static final Class<?>[] COMMANDS = {
-        InitCommand.class, RunCommand.class, MergeCommand.class, ReplayCommand.class,
-        ShrinkCommand.class, CheckCommand.class, VerifyCommand.class, TimingCommand.class,
-        ResultsCommand.class, ServeCommand.class, ExportCommand.class, NightlyCommand.class,
-        BisectCommand.class, DoctorCommand.class, SystemsCommand.class, CompletionCommand.class,
+        InitCommand.class,
+        RunCommand.class,
+        MergeCommand.class,
+        ReplayCommand.class,
+        ShrinkCommand.class,
+        CheckCommand.class,
+        VerifyCommand.class,
+        TimingCommand.class,
+        ResultsCommand.class,
+        ServeCommand.class,
+        NightlyCommand.class,
+        DoctorCommand.class,
+        SystemsCommand.class,
+        CompletionCommand.class,
         ClassPathCommand.class
     };
 
@@ -152,7 +160,23 @@ public final class Main {
         Map<String, Help> first = new LinkedHashMap<>();
         FIRST.stream().filter(others::containsKey).forEach(it -> first.put(it, others.remove(it)));
         String further = "%nFurther commands:%n".formatted();
-        return help.commandList(first) + further + help.commandList(others);
+        return help.commandList(first) + further + help.commandList(besideRelatives(others));
+    }
+
+    /// The same commands, with those of other jars behind the ones that they belong to.
+    private static Map<String, Help> besideRelatives(Map<String, Help> commands) {
+        List<String> names = new ArrayList<>(commands.keySet());
+        for (CommandSource source : CommandSource.sources()) {
+            source.listedAfter()
+                    .forEach((name, relative) -> {
+                        if (names.contains(relative) && names.remove(name)) {
+                            names.add(names.indexOf(relative) + 1, name);
+                        }
+                    });
+        }
+        Map<String, Help> ordered = new LinkedHashMap<>();
+        names.forEach(name -> ordered.put(name, commands.get(name)));
+        return ordered;
     }
 
     /// Runs the command. A group of commands, such as `client`, only prints its usage.

@@ -43,8 +43,7 @@ final class CommandLineTest {
 
     /// All commands with their subcommands. An alias has the same help. The list of all commands depends on other jars.
     static Stream<String> commands() {
-        return commands(Main.commandLine(), "")
-                .filter(name -> !List.of("", "bisect", "export").contains(name));
+        return commands(Main.commandLine(), "").filter(name -> !name.isEmpty());
     }
 
     private static Stream<String> commands(CommandLine command, String name) {

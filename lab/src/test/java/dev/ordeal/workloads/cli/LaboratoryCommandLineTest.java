@@ -52,7 +52,7 @@ final class LaboratoryCommandLineTest {
     /// The list of all commands, and those that other jars bring, with their subcommands. An alias has the same help. `node` prints its own and ends the process.
     static Stream<String> commands() {
         Set<String> brought = new HashSet<>(CommandSource.found().keySet());
-        brought.addAll(List.of("", "bisect", "export"));
+        brought.add("");
         brought.remove("node");
         return commands(Main.commandLine(), "")
                 .filter(name -> brought.contains(name.split(" ", 2)[0]));

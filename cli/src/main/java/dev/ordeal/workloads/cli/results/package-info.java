@@ -1,4 +1,4 @@
-/// The commands for the runs in a results folder: timing, serve, results list, compare and prune, and export.
+/// The commands for the runs in a results folder: timing, serve, and results list, compare and prune.
 @NullMarked
 package dev.ordeal.workloads.cli.results;
 

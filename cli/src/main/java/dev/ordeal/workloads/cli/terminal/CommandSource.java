@@ -11,6 +11,11 @@ public interface CommandSource {
     /// Creates the commands, by their names: objects with picocli's annotations. The help lists them in this order.
     Map<String, Supplier<Object>> commands();
 
+    /// By command: the command behind which the help lists it. Others come last.
+    default Map<String, String> listedAfter() {
+        return Map.of();
+    }
+
     /// Whether this command must start quickly and needs no other, so that no other is loaded for it.
     default boolean startsAlone(String command) {
         return false;

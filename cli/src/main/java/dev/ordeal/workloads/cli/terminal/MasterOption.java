@@ -2,8 +2,7 @@ package dev.ordeal.workloads.cli.terminal;
 
 import dev.ordeal.workloads.campaign.Campaign;
 import dev.ordeal.workloads.campaign.Threads;
-import dev.ordeal.workloads.spark.SparkDriver;
-import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
@@ -23,34 +22,37 @@ public final class MasterOption {
                     "Do the work on an Apache Spark cluster, for example spark://host:7077. The first use downloads Spark (130 MB), unless SPARK_HOME names one. Default: the threads of this process.")
     private @Nullable String master;
 
-    /// Whether a cluster does the work. The program that `spark-submit` starts has a cluster without this option.
+    /// Whether other machines do the work. A process that they started themselves has them without this option.
     public boolean isGiven() {
-        return master != null || isDriver();
+        return master != null || openConnection().isPresent();
     }
 
-    /// Runs the whole command in a JVM with Spark, if it needs one and this is none. Empty if the command can go on here.
+    /// Runs the whole command in a process that is connected to the master, if this is none. Empty if the command can go on here.
     public Optional<Integer> answerElsewhere() throws InterruptedException {
-        if (master == null || isDriver()) {
+        if (master == null || openConnection().isPresent()) {
             return Optional.empty();
         }
+        String missing = "--master needs dev.ordeal:ordeal-plugins on the class path";
+        MasterConnection connection = connection().orElseThrow(() -> new WrongArgument(missing));
         CommandLine ordeal = command.root().commandLine();
-        PrintWriter err = ordeal.getErr();
-        SparkDriver.missing().ifPresent(files -> err.println("downloading Spark: " + files));
-        return Optional.of(SparkDriver.run(master, ordeal.getParseResult().originalArgs()));
+        List<String> arguments = ordeal.getParseResult().originalArgs();
+        return Optional.of(connection.runConnected(master, arguments, ordeal.getErr()));
     }
 
     public Campaign campaign() {
-        ServiceLoader<Campaign> clusters = ServiceLoader.load(Campaign.class);
-        return isDriver() ? clusters.findFirst().orElseThrow() : new Threads();
+        return openConnection().map(MasterConnection::cores).orElseGet(Threads::new);
     }
 
-    /// Connects to the cluster for runs that not every machine can carry out. A machine where two units failed gets no more.
+    /// For runs that not every machine can carry out.
     public Campaign machines() {
-        System.setProperty("spark.excludeOnFailure.enabled", "true");
-        return campaign();
+        return openConnection().map(MasterConnection::machines).orElseGet(Threads::new);
     }
 
-    private static boolean isDriver() {
-        return System.getProperty("spark.master") != null;
+    private static Optional<MasterConnection> connection() {
+        return ServiceLoader.load(MasterConnection.class).findFirst();
+    }
+
+    private static Optional<MasterConnection> openConnection() {
+        return connection().filter(MasterConnection::isOpen);
     }
 }

@@ -3,7 +3,7 @@ package dev.ordeal.workloads.cli.terminal;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.system.Systems;
-import dev.ordeal.workloads.spark.ClassPath;
+import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.File;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public final class PluginsOption {
                     Files.exists(path),
                     "there is no " + path + " for --plugins: name a jar, or a folder of jars");
             places.add(path.toUri().toURL());
-            for (Path jar : Files.isDirectory(path) ? ClassPath.jars(path) : List.<Path>of()) {
+            for (Path jar : jarsIn(path)) {
                 places.add(jar.toUri().toURL());
             }
         }
@@ -55,6 +55,11 @@ public final class PluginsOption {
         requireDifferent("faults", Choices.names(Faults.all(), Fault::text));
         requireDifferent("systems", Systems.names());
         SystemOptions.refresh(command.commandLine().getCommandSpec());
+    }
+
+    private static List<Path> jarsIn(Path path) throws IOException {
+        List<Path> files = Files.isDirectory(path) ? Folders.list(path) : List.of();
+        return files.stream().filter(file -> file.toString().endsWith(".jar")).sorted().toList();
     }
 
     private void requireDifferent(String what, List<String> names) {

@@ -1,0 +1,37 @@
+package dev.ordeal.workloads.cli.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.workloads.campaign.Threads;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/// The tool without a connection to other machines, as in the tests of this module.
+final class MasterOptionTest {
+    @Command(name = "work")
+    static final class Work {
+        @Mixin MasterOption master;
+    }
+
+    private static MasterOption parsed(String... arguments) {
+        return CommandLine.populateCommand(new Work(), arguments).master;
+    }
+
+    @Test
+    void theThreadsOfThisProcessDoTheWork() throws InterruptedException {
+        MasterOption master = parsed();
+        assertThat(master.isGiven()).isFalse();
+        assertThat(master.answerElsewhere()).isEmpty();
+        assertThat(master.campaign()).isInstanceOf(Threads.class);
+    }
+
+    @Test
+    void aMasterIsRefusedWithTheJarThatIsMissing() {
+        assertThatThrownBy(parsed("--master", "local[2]")::answerElsewhere)
+                .isInstanceOf(WrongArgument.class)
+                .hasMessage("--master needs dev.ordeal:ordeal-plugins on the class path");
+    }
+}
