@@ -19,13 +19,13 @@
 
   <dependencies>
     <dependency>
-      <groupId>dev.ordeal</groupId>
-      <artifactId>ordeal-checker</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Early in the class path: the archive of the launcher has the JVM check each jar up to the last one that it has classes of. -->
+      <!-- First in the class path: ordeal check opens one jar after the other until it finds the formats. -->
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-checker</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordeal</groupId>
