@@ -62,11 +62,11 @@ public final class Descriptions {
     ///
     /// @param fits whether the model would accept it in this state
     static String stuck(History history, int i, @Nullable Object state, boolean fits) {
-        return timed(history, i)
-                + (fits
-                                ? " could be next, in the state %s, but then too nothing explains what returns next"
-                                : " cannot be next: the state is %s")
-                        .formatted(state(history, i, state));
+        String why =
+                fits
+                        ? " fits the state %s, but does not help: with it, the next response is still impossible"
+                        : " cannot be next: the state is %s";
+        return timed(history, i) + why.formatted(state(history, i, state));
     }
 
     private static String state(History history, int i, @Nullable Object state) {
