@@ -7,6 +7,7 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -71,7 +72,9 @@ final class CutOffNodes {
         }
         Optional<Isolation> isolation =
                 evidence.stream()
-                        .flatMap(piece -> piece.operations().stream())
+                        // The last operation of a piece is the one that cannot be.
+                        .flatMap(piece ->
+                                piece.operations().stream().sorted(Comparator.reverseOrder()))
                         .map(history::operation)
                         .flatMap(it -> isolations.stream().filter(one -> one.contains(it)))
                         .findFirst();

@@ -57,6 +57,18 @@ final class CutOffNodesTest {
     }
 
     @Test
+    void ofTwoCutOffNodesTheOneWithTheWrongAnswerIsNamed() throws Exception {
+        String alsoN1 =
+                """
+                {"time":1500000000,"process":"nemesis","type":"info","f":"partition","value":{"strike":1,"phase":"strike","fault":"partition one","cut":[["n1","n2"]]}}
+                {"time":1600000000,"process":4,"type":"invoke","f":"write","key":"x","value":3,"node":"n1"}
+                {"time":1700000000,"process":4,"type":"ok","f":"write","key":"x"}
+                """;
+        assertThat(judge(CUT + alsoN1 + read(2, "n3", 2)).sentence())
+                .startsWith("cut-off node: n3 ");
+    }
+
+    @Test
     void itIsNoViolationByItselfAndNoCauseOfOthers() throws Exception {
         assertThat(judge(CUT + read(2, "n3", 2) + HEALED)).isInstanceOf(Verdict.Valid.class);
         String later = judge(CUT + read(2, "n3", 2) + HEALED + read(4, "n3", 1)).sentence();
