@@ -17,6 +17,7 @@ import dev.ordeal.virtual.agent.Simulation;
 import dev.ordeal.virtual.world.MachineClock;
 import dev.ordeal.virtual.world.Network;
 import dev.ordeal.virtual.world.Node;
+import dev.ordeal.virtual.world.Traffic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,9 @@ import java.util.concurrent.locks.LockSupport;
 abstract class VirtualHost extends PublishedHost<Program> {
     /// What [NodeEvidence] names.
     private static final List<String> EVIDENCE = List.of("applied.jsonl", "events.jsonl");
+
+    /// In the folder of all nodes. The report draws its diagram from it.
+    private static final String MESSAGES = "messages.jsonl";
 
     private Set<Link> cut = Set.of();
     private Map<Link, Long> late = Map.of();
@@ -60,6 +64,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
         if (closed) {
             throw new IllegalStateException(node + " cannot be started: the cluster is closed");
         }
+        simulation().world.net.traffic.record();
         Launch launch = launch(node);
         started.put(node, start(node, launch, directory(node).resolve("node.log")));
         // A loss of power takes data, and not what the judge is to read.
@@ -215,5 +220,18 @@ abstract class VirtualHost extends PublishedHost<Program> {
     public synchronized void close() {
         closed = true;
         started.values().forEach(Program::kill);
+        if (!started.isEmpty()) {
+            writeMessages();
+        }
+    }
+
+    private void writeMessages() {
+        Traffic traffic = simulation().world.net.traffic;
+        Path file = spec.directory().resolve(MESSAGES).toAbsolutePath();
+        Path unused =
+                Machine.outside(() -> {
+                    traffic.write(file);
+                    return file;
+                });
     }
 }

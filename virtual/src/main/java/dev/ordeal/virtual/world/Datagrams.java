@@ -22,6 +22,7 @@ public final class Datagrams {
     final Node node;
     private final Scheduler scheduler;
     private final Machines machines;
+    private final Traffic traffic;
 
     /// The bound sockets of all machines.
     private final List<Datagrams> all;
@@ -37,10 +38,16 @@ public final class Datagrams {
     private boolean unreachable;
     private boolean closed;
 
-    Datagrams(Node node, Scheduler scheduler, Machines machines, List<Datagrams> all) {
+    Datagrams(
+            Node node,
+            Scheduler scheduler,
+            Machines machines,
+            Traffic traffic,
+            List<Datagrams> all) {
         this.node = node;
         this.scheduler = scheduler;
         this.machines = machines;
+        this.traffic = traffic;
         this.all = all;
     }
 
@@ -102,9 +109,14 @@ public final class Datagrams {
         boolean many = isForMany(to);
         for (Host there : many ? machines.all() : machines.targets(here, to)) {
             Link link = machines.link(here, there);
+            Message message = traffic.begin(here, local.getPort(), there, to.getPort());
+            if (message != null) {
+                message.add(bytes);
+                message.trouble = link.isCut() ? Message.Trouble.DROPPED : Message.Trouble.NONE;
+            }
             if (!link.isCut()) {
                 // Not the node's own timer: what was sent arrives even if the sender crashes.
-                scheduler.after(null, link.latency(), () -> deliver(packet, there, to));
+                scheduler.after(null, link.latency(), () -> deliver(packet, there, to, message));
             }
         }
     }
@@ -113,7 +125,8 @@ public final class Datagrams {
         return to.getAddress().isMulticastAddress() || to.getAddress().equals(Host.BROADCAST);
     }
 
-    private void deliver(Packet packet, Host there, InetSocketAddress to) {
+    private void deliver(
+            Packet packet, Host there, InetSocketAddress to, @Nullable Message message) {
         boolean many = isForMany(to);
         boolean known = false;
         for (Datagrams each : List.copyOf(all)) {
@@ -125,6 +138,7 @@ public final class Datagrams {
                 }
             }
         }
+        traffic.arrives(message, known);
         if (!known && peer != null && !many) {
             unreachable = true;
             waiters.wake();

@@ -24,6 +24,11 @@ public final class Endpoint {
     /// All connections of the network that live.
     private final Set<Endpoint> live;
 
+    private final Traffic traffic;
+
+    /// What it wrote last; null if that is not recorded.
+    private @Nullable Message written;
+
     private @Nullable Endpoint peer;
 
     /// Told after bytes have arrived.
@@ -54,12 +59,14 @@ public final class Endpoint {
             InetSocketAddress remote,
             Link out,
             Set<Endpoint> live,
+            Traffic traffic,
             Consumer<Endpoint> arrival) {
         this.node = node;
         this.local = local;
         this.remote = remote;
         this.out = out.new Lane(node, () -> breaks("Connection timed out"));
         this.live = live;
+        this.traffic = traffic;
         this.arrival = arrival;
     }
 
@@ -199,7 +206,8 @@ public final class Endpoint {
         }
     }
 
-    private void arrives(ByteBuffer bytes) {
+    private void arrives(ByteBuffer bytes, @Nullable Message message) {
+        traffic.arrives(message, !closed);
         if (closed) {
             // Nobody will read it, and the sender is told so.
             send(() -> peer().breaks("Connection reset"));
@@ -249,9 +257,24 @@ public final class Endpoint {
             from.get(bytes);
             underway += size;
             Endpoint to = peer();
-            send(() -> to.arrives(ByteBuffer.wrap(bytes)));
+            Message message = note(bytes);
+            send(() -> to.arrives(ByteBuffer.wrap(bytes), message));
         }
         return Math.max(0, size);
+    }
+
+    /// The message to which these bytes belong; null if it is not recorded.
+    private @Nullable Message note(byte[] bytes) {
+        if (written == null || !written.goesOnWith(bytes)) {
+            written = traffic.begin(node.host, local.getPort(), peer().node.host, remote.getPort());
+        }
+        if (written != null) {
+            written.add(bytes);
+            if (out.isCut()) {
+                written.trouble = Message.Trouble.HELD;
+            }
+        }
+        return written;
     }
 
     public void shutOutput() {

@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.world;
 
+import dev.ordeal.virtual.world.Message.Trouble;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -25,11 +26,13 @@ public final class Network {
     private final List<Datagrams> datagrams = new ArrayList<>();
     private final Set<Endpoint> connections = new LinkedHashSet<>();
     private final Resets resets;
+    public final Traffic traffic;
 
     Network(Scheduler scheduler, long seed) {
         this.scheduler = scheduler;
         this.machines = new Machines(scheduler, seed);
         this.resets = new Resets(scheduler, ~seed);
+        this.traffic = new Traffic(scheduler);
     }
 
     /// The machine with this name. It is there from the first time that somebody asks.
@@ -152,7 +155,7 @@ public final class Network {
         int port = from == null || from.getPort() == 0 ? machines.nextPort() : from.getPort();
         InetSocketAddress local = new InetSocketAddress(address, port);
         Link out = link(here, there == null ? here : there);
-        Endpoint end = new Endpoint(node, local, remote, out, connections, each -> {});
+        Endpoint end = new Endpoint(node, local, remote, out, connections, traffic, each -> {});
         if (there == null) {
             IOException unknown = new NoRouteToHostException("No route to host");
             scheduler.after(node, 3_000_000_000L, () -> end.answer(unknown));
@@ -169,7 +172,11 @@ public final class Network {
         }
         Link back = link(there, here);
         Listener listener = listeners.of(there, end.remote, end.local.getPort());
-        if (link(here, there).isCut() || back.isCut() || (listener != null && listener.isFull())) {
+        boolean isCut = link(here, there).isCut() || back.isCut();
+        if (isCut || listener == null) {
+            noteFailedAttempt(end, there, isCut ? Trouble.DROPPED : Trouble.REFUSED);
+        }
+        if (isCut || (listener != null && listener.isFull())) {
             if (attempts == 7) {
                 end.answer(new ConnectException("Connection timed out"));
             } else {
@@ -185,17 +192,32 @@ public final class Network {
         }
         InetSocketAddress local = end.remote;
         Endpoint other =
-                new Endpoint(listener.node, local, end.local, back, connections, resets::arrived);
+                new Endpoint(
+                        listener.node,
+                        local,
+                        end.local,
+                        back,
+                        connections,
+                        traffic,
+                        resets::arrived);
         Endpoint.connect(end, other);
         listener.add(other);
         scheduler.after(end.node, back.latency(), () -> end.answer(null));
+    }
+
+    private void noteFailedAttempt(Endpoint end, Host there, Trouble trouble) {
+        Message attempt =
+                traffic.begin(end.node.host, end.local.getPort(), there, end.remote.getPort());
+        if (attempt != null) {
+            attempt.trouble = trouble;
+        }
     }
 
     // UDP
 
     /// A socket for packets, which is not bound yet.
     public Datagrams datagrams(Node node) {
-        return new Datagrams(node, scheduler, machines, datagrams);
+        return new Datagrams(node, scheduler, machines, traffic, datagrams);
     }
 
     /// A process is gone: its ports are free, and its kernel closes its connections, as if the process had done it.
