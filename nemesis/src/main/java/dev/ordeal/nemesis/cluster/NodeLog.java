@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// Reads the growing log of a node line by line, and quotes it in messages. The file `node.log.times` beside it says when the log had which
 /// length, so that the lines near an event can be found, whatever times the program writes.
@@ -22,6 +23,11 @@ final class NodeLog {
     private static final int MAX_BYTES = 8 << 20;
 
     private static final int LINES_BEFORE = 3;
+
+    private static final Pattern FRAME = Pattern.compile("^\\s+at ");
+
+    /// So many frames of a stack trace are quoted.
+    private static final int FRAMES = 3;
 
     /// So many lines are quoted.
     static final int LINES = 12;
@@ -114,10 +120,17 @@ final class NodeLog {
             at--;
         }
         int from = at < 0 ? lines.size() - LINES : at - LINES_BEFORE;
-        return lines.stream()
-                .skip(Math.max(0, from))
+        return IntStream.range(Math.max(0, from), lines.size())
+                .filter(line -> !isDeepFrame(lines, line))
                 .limit(LINES)
+                .mapToObj(lines::get)
                 .filter(line -> !line.isBlank())
                 .toList();
+    }
+
+    /// Whether a line is far down in a stack trace of Java. Such lines would leave no room for the cause under them.
+    private static boolean isDeepFrame(List<String> lines, int line) {
+        return line >= FRAMES
+                && lines.subList(line - FRAMES, line + 1).stream().allMatch(FRAME.asPredicate());
     }
 }

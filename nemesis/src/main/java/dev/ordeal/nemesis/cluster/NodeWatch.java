@@ -123,6 +123,11 @@ final class NodeWatch implements AutoCloseable {
         private long pendingNanos;
         private boolean running;
 
+        /// The number of lines since the log was last silent for long, and when the last one was read.
+        private int recent;
+
+        private long lastLineNanos;
+
         /// Whether the node ended by itself, and was not started again.
         private volatile boolean ended;
 
@@ -172,7 +177,7 @@ final class NodeWatch implements AutoCloseable {
         /// How a node ended that did not start, and the line of its log that says why.
         synchronized String lastWords() {
             look(true);
-            String reason = NodeLog.reason(life, failures);
+            String reason = new LastWords(life, failures).reason(recent);
             String words =
                     reason.isEmpty()
                             ? "it wrote nothing to its log"
@@ -211,8 +216,16 @@ final class NodeWatch implements AutoCloseable {
                 excuse(NOT_BEGUN);
             }
             if (!exit.isEmpty()) {
-                tell(exit, NodeLog.reason(life, failures));
+                tellEnd(exit);
             }
+        }
+
+        /// An earlier error that is allowed does not excuse a failure after it.
+        private void tellEnd(String exit) {
+            String last = NodeLog.reason(life, failures);
+            String reason = new LastWords(life, failures).reason(recent);
+            boolean hasFailed = failures.matcher(last).find();
+            tell(exit, reason, isAllowed(exit, last) || (!hasFailed && isAllowed(exit, reason)));
         }
 
         /// @param all whether nothing will be added to the log
@@ -220,7 +233,10 @@ final class NodeWatch implements AutoCloseable {
             if (life.size() > MAX_LINES) {
                 life.subList(0, life.size() - NodeLog.LINES).clear();
             }
-            for (String line : log.next(System.nanoTime(), all)) {
+            long now = System.nanoTime();
+            for (String line : log.next(now, all)) {
+                recent = now - lastLineNanos > TO_END_NANOS ? 1 : recent + 1;
+                lastLineNanos = now;
                 String spaced = line.replace("\t", "    ");
                 boolean fits = spaced.length() <= MAX_LENGTH;
                 String shown = fits ? spaced : spaced.substring(0, MAX_LENGTH) + "…";
@@ -265,9 +281,15 @@ final class NodeWatch implements AutoCloseable {
         }
 
         private void tell(String exit, String reason) {
-            boolean permitted =
-                    allowed.matcher(exit).find()
-                            || (!reason.isEmpty() && allowed.matcher(reason).find());
+            tell(exit, reason, isAllowed(exit, reason));
+        }
+
+        private boolean isAllowed(String exit, String reason) {
+            return allowed.matcher(exit).find()
+                    || (!reason.isEmpty() && allowed.matcher(reason).find());
+        }
+
+        private void tell(String exit, String reason, boolean permitted) {
             String excuse = permitted ? "allowed" : String.join(", ", excuses);
             List<String> lines = NodeLog.around(life, reason);
             long now = System.nanoTime();

@@ -83,6 +83,17 @@ class NodeFailureTest {
     }
 
     @Test
+    void anErrorThatIsAllowedDoesNotExcuseAPanicAfterIt() throws IOException {
+        try (LiveCluster cluster = started(List.of("no snapshot"))) {
+            tell(N1, "end", "ERROR no snapshot\npanic: index 7\n");
+            await(cluster, () -> !failures.isEmpty());
+        }
+        assertThat(failures.getFirst().reason())
+                .isEqualTo("ERROR no snapshot; at last: panic: index 7");
+        assertThat(failures.getFirst().excuse()).isEmpty();
+    }
+
+    @Test
     void aFailureInTheLogOfARunningNodeIsReported() throws IOException {
         try (LiveCluster cluster = started(List.of("scratch"))) {
             tell(
