@@ -132,6 +132,11 @@ public record RunDirectory(Path path) {
         return expected;
     }
 
+    /// The messages between the machines of a run in virtual time.
+    public Path messages() {
+        return nodes().resolve("messages.jsonl");
+    }
+
     public Path verdict() {
         return path.resolve("verdict.json");
     }
@@ -170,8 +175,9 @@ public record RunDirectory(Path path) {
         }
     }
 
-    /// Deletes the nodes' own data: their logs and votes. The record remains complete.
+    /// Deletes the nodes' own data: their logs and votes, and their messages. The record remains complete.
     public void deleteNodeData() {
+        delete(messages());
         nodeNames().forEach(name -> delete(node(name).resolve("data")));
     }
 

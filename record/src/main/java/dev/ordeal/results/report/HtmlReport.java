@@ -57,7 +57,7 @@ public final class HtmlReport {
                         "SIGN", Findings.sign(verdict),
                         "WORD", verdict.label(),
                         "SENTENCE", escape(Findings.headline(run.judgement())),
-                        "TEXT", escape(text(run)),
+                        "TEXT", escape(run.text()),
                         "SECTIONS", elements(sections));
         return HtmlPage.of(resource("report.html"), parts, PageData.json(run, data), scripts);
     }
@@ -71,12 +71,6 @@ public final class HtmlReport {
                         facts.cluster(),
                         kinds.isEmpty() ? "no" : String.join(", ", kinds),
                         Descriptions.chosen(facts.timeNanos()));
-    }
-
-    /// The text for readers without scripts.
-    private static String text(ReportedRun run) {
-        String story = String.join("\n", run.story());
-        return story.isEmpty() ? run.text() : run.text() + "\n" + story + "\n";
     }
 
     /// Makes an element for each section. Sections over time are together, with one toolbar.

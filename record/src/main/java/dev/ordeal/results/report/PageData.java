@@ -75,7 +75,7 @@ final class PageData {
         json.put("endNanos", history.endNanos());
         json.put("notes", notes());
         json.put("totals", totals(run.figures.all()));
-        json.put("findings", run.judgement().findings().stream().map(PageData::shown).toList());
+        json.put("findings", run.judgement().findings().stream().map(this::shown).toList());
         json.put("lanes", lanes.labels());
         operations(json, chosen);
         json.put("density", chosen.cardinality() < history.size() ? density() : null);
@@ -108,7 +108,7 @@ final class PageData {
         return totals;
     }
 
-    private static Map<String, Object> shown(Finding finding) {
+    private Map<String, Object> shown(Finding finding) {
         List<Evidence> pieces = Findings.evidence(finding);
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("check", finding.check());
@@ -121,10 +121,10 @@ final class PageData {
         return shown;
     }
 
-    private static Map<String, Object> shown(Finding finding, Evidence piece) {
+    private Map<String, Object> shown(Finding finding, Evidence piece) {
         List<Integer> operations = Findings.shown(finding, piece, MAX_EVIDENCE_OPERATIONS);
         int leftOut = piece.operations().size() - operations.size();
-        Findings.Stuck stuck = Findings.stuck(finding, piece);
+        Findings.Stuck stuck = Findings.stuck(history, finding, piece);
         List<UnknownOutcome> unknown = first(piece.unknownOutcomes(), MAX_FACTS);
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("kind", piece.kind());
@@ -133,6 +133,7 @@ final class PageData {
         // A cycle of transactions has steps, which say nothing without all of its operations.
         shown.put("steps", leftOut == 0 ? piece.steps() : List.of());
         shown.put("operationsLeftOut", leftOut);
+        shown.put("writers", run.otherWriters(piece));
         shown.put("prefix", stuck.prefix());
         shown.put("earliest", stuck.earliest());
         shown.put("reasons", first(stuck.reasons(), MAX_REASONS));

@@ -22,6 +22,7 @@ final class ReportSections {
     private static final int MAX_SPANS = 4_000;
     private static final int MAX_EVENTS = 4_000;
     private static final int MAX_KEYS = 300;
+    private static final int MAX_MESSAGES = 60;
     private static final int MAX_DETAILS = 20_000;
 
     /// In the order of the page. Charts over time are together, at the place of the first one.
@@ -29,6 +30,11 @@ final class ReportSections {
             List.of(
                     new Ours("evidence", "The evidence", false, ReportSections::evidence),
                     new Ours("story", "How it came to that", false, ReportSections::story),
+                    new Ours(
+                            "messages",
+                            "Messages around the evidence",
+                            false,
+                            run -> run.diagram(MAX_MESSAGES)),
                     new Ours("checks", "What was checked", false, ReportSections::checks),
                     new Ours("faults", "Faults and leaders", true, ReportSections::faults),
                     load("operations", "Operations of each client"),

@@ -9,6 +9,8 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.results.record.RecordedMessages;
+import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,11 @@ public final class ReportedRun {
     /// Empty if nothing is known about the run, such as its nodes' clocks.
     final List<NodeTimelines> lives;
 
+    private final RecordedMessages messages;
+
+    /// Null if the run is not violated, or nothing is known about it.
+    private final @Nullable FirstViolation violation;
+
     private final String text;
     private final List<String> story;
 
@@ -43,6 +50,30 @@ public final class ReportedRun {
             History history,
             List<NodeStreams> nodes,
             Judgement judgement) {
+        this(facts, history, nodes, judgement, RecordedMessages.NONE);
+    }
+
+    /// A run with what else its folder has to explain a violation: the messages between its nodes.
+    public static ReportedRun in(
+            RunDirectory directory,
+            RunFacts facts,
+            History history,
+            List<NodeStreams> nodes,
+            Judgement judgement) {
+        RecordedMessages messages =
+                judgement.violated().isEmpty()
+                        ? RecordedMessages.NONE
+                        : RecordedMessages.read(directory, facts);
+        return new ReportedRun(facts, history, nodes, judgement, messages);
+    }
+
+    private ReportedRun(
+            @Nullable RunFacts facts,
+            History history,
+            List<NodeStreams> nodes,
+            Judgement judgement,
+            RecordedMessages messages) {
+        this.messages = messages;
         this.facts = facts;
         this.history = history;
         this.nodes = List.copyOf(nodes);
@@ -52,8 +83,33 @@ public final class ReportedRun {
         this.originNanos = facts == null ? 0 : facts.originNanos();
         Stream<NodeStreams> known = facts == null ? Stream.empty() : nodes.stream();
         this.lives = known.map(node -> NodeTimelines.of(node, originNanos, timeline)).toList();
+        boolean hasStory = facts != null && !judgement.violated().isEmpty();
+        this.violation = hasStory ? new FirstViolation(this) : null;
         this.text = TextReport.of(this);
-        this.story = facts == null ? List.of() : Story.of(facts, this);
+        this.story = telling().map(Story::whole).orElse(List.of());
+    }
+
+    /// Empty if the run is not violated, or nothing is known about it.
+    Optional<Story> telling() {
+        return facts == null || violation == null
+                ? Optional.empty()
+                : Optional.of(new Story(facts, this, violation));
+    }
+
+    /// About so many messages around the violation; empty if the record has none.
+    Optional<MessageDiagram> diagram(int messagesShown) {
+        return facts == null || violation == null
+                ? Optional.empty()
+                : MessageDiagram.of(facts, this, violation, messagesShown);
+    }
+
+    /// A sentence for each value that a piece of evidence reads, and whose writer it lacks.
+    List<String> otherWriters(Evidence piece) {
+        return violation == null ? List.of() : violation.writers.beside(piece);
+    }
+
+    RecordedMessages messages() {
+        return messages;
     }
 
     /// Empty if only a history was judged, and nothing is known about its run.

@@ -27,7 +27,7 @@ public final class Reports {
             History history,
             List<NodeStreams> nodes,
             Judgement judgement) {
-        write(directory, facts, new ReportedRun(facts, history, nodes, judgement));
+        write(directory, facts, ReportedRun.in(directory, facts, history, nodes, judgement));
     }
 
     public static void write(RunDirectory directory, RunFacts facts, ReportedRun run) {

@@ -4,8 +4,6 @@ import static dev.ordeal.results.report.Descriptions.at;
 import static dev.ordeal.results.report.Descriptions.plural;
 import static dev.ordeal.results.report.Descriptions.what;
 
-import dev.ordeal.checker.Evidence;
-import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeEvent;
@@ -21,13 +19,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/// Summarizes a violated run in about a dozen lines, in the order of time: the strikes and their nodes, the leaders, the operations
-/// and node records of the evidence, what each node believed when the violation became visible, and the verdict.
-///
-/// It tells of the violation that was visible first, which is closest to the cause: a node applies a command twice before a client
-/// reads it twice. The other violations follow in their order.
+/// Summarizes the [first violation][FirstViolation] of a run in about a dozen lines, in the order of time: the strikes and their
+/// nodes, the leaders, the operations and node records of the evidence, the writers of what it reads, what each node believed when
+/// the violation became visible, and the verdict. The other violations follow in their order.
 ///
 /// It only repeats what is in the record. For a long run it leaves out the least important lines; the story of a shrunk run is
 /// complete.
@@ -35,13 +30,20 @@ public final class Story {
     /// The events, without the nodes' beliefs.
     private static final int MAX_EVENTS = 12;
 
+    private static final String INDENT = " ".repeat(13);
+
     private final RunFacts facts;
     private final ReportedRun run;
+    private final FirstViolation violation;
     private final List<Event> events = new ArrayList<>();
+    private int leftOut;
 
     /// The importance of a line, from the greatest to the least.
     private enum Weight {
         SHOWS_IT,
+        WRITER,
+        /// A strike or a leader during the operations of the evidence.
+        MEANWHILE,
         STRIKE,
         ELECTION,
         LIFT
@@ -49,9 +51,25 @@ public final class Story {
 
     private record Event(long atNanos, Weight weight, String text) {}
 
-    private Story(RunFacts facts, ReportedRun run) {
+    Story(RunFacts facts, ReportedRun run, FirstViolation violation) {
         this.facts = facts;
         this.run = run;
+        this.violation = violation;
+        strikes();
+        seen();
+        leaders();
+        violation.withWriters().forEach(this::tell);
+        violation.nodeFacts.stream()
+                .distinct()
+                .filter(fact -> !fact.isLogLine())
+                .forEach(fact -> tell(fact, violation.atNanos));
+        events.removeIf(event -> event.atNanos > violation.atNanos);
+        events.sort(Comparator.comparingLong(Event::atNanos));
+        for (; events.size() > MAX_EVENTS; leftOut++) {
+            // The least important go first, and the earliest of these, which is the first of
+            // equals.
+            events.remove(Collections.max(events, Comparator.comparing(Event::weight)));
+        }
     }
 
     /// The lines; empty for a run that is not violated.
@@ -60,68 +78,36 @@ public final class Story {
         return new ReportedRun(facts, history, nodes, judgement).story();
     }
 
-    static List<String> of(RunFacts facts, ReportedRun run) {
-        List<Finding> violated = run.judgement().violated();
-        return violated.isEmpty() ? List.of() : new Story(facts, run).of(violated);
-    }
-
-    private long visible(Finding finding) {
-        return run.visible(Findings.evidence(finding).getFirst());
-    }
-
-    private List<String> of(List<Finding> violated) {
-        List<Finding> firstSeen =
-                violated.stream().sorted(Comparator.comparingLong(this::visible)).toList();
-        long moment = visible(firstSeen.getFirst());
-        // Several checks may see the same step.
-        List<Evidence> evidence =
-                firstSeen.stream()
-                        .filter(finding -> visible(finding) == moment)
-                        .map(finding -> Findings.evidence(finding).getFirst())
-                        .toList();
-        strikes();
-        seen();
-        elections();
-        evidence.stream()
-                .flatMap(piece -> piece.operations().stream())
-                .distinct()
-                .map(run.history()::operation)
-                .forEach(this::tell);
-        facts(evidence)
-                .distinct()
-                .filter(fact -> !fact.isLogLine())
-                .forEach(fact -> tell(fact, moment));
-        events.removeIf(event -> event.atNanos > moment);
-        events.sort(Comparator.comparingLong(Event::atNanos));
-        int all = events.size();
-        while (events.size() > MAX_EVENTS) {
-            // The least important go first, and the earliest of these, which is the first of
-            // equals.
-            events.remove(Collections.max(events, Comparator.comparing(Event::weight)));
-        }
+    /// The story for a reader who sees nothing else.
+    List<String> whole() {
         List<String> lines = new ArrayList<>();
         String nodesAndClients =
                 plural(facts.nodes(), "node") + ", " + plural(facts.clients(), "client");
         String planted = facts.bug() == null ? "" : ", planted: " + facts.bug();
         lines.add(nodesAndClients + ", workload " + facts.workload() + planted);
-        if (events.size() < all) {
-            String less = plural(all - events.size(), "event");
-            lines.add("(left out: " + less + " that matter less)");
+        lines.addAll(course());
+        List<NodeFact> logged = violation.nodeFacts.stream().filter(NodeFact::isLogLine).toList();
+        if (!logged.isEmpty()) {
+            lines.add(line(violation.atNanos, "what the nodes had written to their logs:"));
+            logged.forEach(line -> lines.add(INDENT + line.node() + ": " + line.what()));
+        }
+        violation.findings.forEach(it -> lines.add("VIOLATED: " + it.verdict().sentence()));
+        return lines.stream().map(Printable::line).toList();
+    }
+
+    /// The events and the nodes' beliefs, for a reader who has the evidence.
+    List<String> course() {
+        List<String> lines = new ArrayList<>();
+        if (leftOut > 0) {
+            lines.add("(left out: " + plural(leftOut, "event") + " of less importance)");
         }
         events.forEach(event -> lines.add(line(event.atNanos, event.text)));
         if (!run.nodes().isEmpty()) {
-            lines.add(line(moment, "what each node believed:"));
+            lines.add(line(violation.atNanos, "what each node believed:"));
             for (int i = 0; i < run.nodes().size(); i++) {
-                String belief = belief(run.nodes().get(i), run.lives.get(i), moment);
-                lines.add("             " + belief);
+                lines.add(INDENT + belief(run.nodes().get(i), run.lives.get(i), violation.atNanos));
             }
         }
-        List<NodeFact> logged = facts(evidence).filter(NodeFact::isLogLine).toList();
-        if (!logged.isEmpty()) {
-            lines.add(line(moment, "what the nodes had written to their logs:"));
-            logged.forEach(line -> lines.add("             " + line.node() + ": " + line.what()));
-        }
-        firstSeen.forEach(it -> lines.add("VIOLATED: " + it.verdict().sentence()));
         return lines.stream().map(Printable::line).toList();
     }
 
@@ -136,9 +122,12 @@ public final class Story {
     private void strikes() {
         for (Timeline.Strike strike : run.timeline.strikes()) {
             if (strike.skipped() == null) {
-                String name = "strike %s, %s".formatted(strike.id(), strike.fault());
-                tell(strike.fromNanos(), Weight.STRIKE, name + ": " + strike.where());
-                tell(strike.toNanos(), Weight.LIFT, name + ", is lifted");
+                boolean meanwhile = strike.toNanos() >= violation.sinceNanos();
+                tell(
+                        strike.fromNanos(),
+                        meanwhile ? Weight.MEANWHILE : Weight.STRIKE,
+                        strike.begins());
+                tell(strike.toNanos(), meanwhile ? Weight.MEANWHILE : Weight.LIFT, strike.ends());
             }
         }
     }
@@ -151,23 +140,68 @@ public final class Story {
         }
     }
 
-    private void elections() {
+    /// Who led, by the nodes' own records, or else as the run saw it by asking them.
+    private void leaders() {
+        List<Event> changes = elections();
+        if (changes.isEmpty()) {
+            run.timeline.leaders().forEach(seen -> changes.add(change(seen)));
+        }
+        long inOfficeSince =
+                changes.stream()
+                        .mapToLong(Event::atNanos)
+                        .filter(nanos -> nanos <= violation.sinceNanos())
+                        .max()
+                        .orElse(0);
+        for (Event change : changes) {
+            Weight weight = change.atNanos >= inOfficeSince ? Weight.MEANWHILE : change.weight;
+            tell(change.atNanos, weight, change.text);
+        }
+    }
+
+    private List<Event> elections() {
+        List<Event> elections = new ArrayList<>();
         for (NodeStreams node : run.nodes()) {
             for (NodeEvent event : node.events()) {
                 if (event instanceof NodeEvent.Role role && role.leads()) {
                     String words = node.node() + " leads term " + role.term();
-                    tell(role.nanos() - run.originNanos, Weight.ELECTION, words);
+                    elections.add(
+                            new Event(role.nanos() - run.originNanos, Weight.ELECTION, words));
                 }
             }
         }
+        return elections;
     }
 
-    private void tell(Operation it) {
-        String node = it.node() == null ? "" : " at " + it.node();
-        boolean answered = it.returnedNanos() != Operation.NEVER;
-        String when = answered ? " at " + at(it.returnedNanos()) : "";
-        String result = what(it) + " (" + Descriptions.outcome(it) + when + ")";
-        tell(it.invokedNanos(), Weight.SHOWS_IT, "process " + it.process() + node + ": " + result);
+    private static Event change(Timeline.Leader seen) {
+        String term = seen.term() > 0 ? " term " + seen.term() : "";
+        String words =
+                seen.leader() == null
+                        ? "no node is seen to lead"
+                        : seen.leader() + " is seen to lead" + term;
+        return new Event(seen.atNanos(), Weight.ELECTION, words);
+    }
+
+    private void tell(Operation operation) {
+        StringBuilder words = new StringBuilder("#" + operation.index());
+        words.append(", process ").append(operation.process());
+        if (operation.node() != null) {
+            words.append(" at ").append(operation.node());
+        }
+        words.append(": ").append(what(operation));
+        words.append(" (").append(Descriptions.outcome(operation));
+        if (operation.returnedNanos() != Operation.NEVER) {
+            words.append(" at ").append(at(operation.returnedNanos()));
+        }
+        words.append(')');
+        boolean isEvidence = violation.operations.contains(operation);
+        if (isEvidence) {
+            violation
+                    .writers
+                    .sources(operation)
+                    .forEach(it -> words.append("; ").append(it.words()));
+        }
+        Weight weight = isEvidence ? Weight.SHOWS_IT : Weight.WRITER;
+        tell(operation.invokedNanos(), weight, words.toString());
     }
 
     private void tell(NodeFact fact, long otherwiseNanos) {
@@ -175,10 +209,6 @@ public final class Story {
         String term = fact.term() > 0 ? " in term " + fact.term() : "";
         String words = fact.node() + " recorded" + index + term + ": " + fact.what();
         tell(run.recorded(fact).orElse(otherwiseNanos), Weight.SHOWS_IT, words);
-    }
-
-    private static Stream<NodeFact> facts(List<Evidence> evidence) {
-        return evidence.stream().flatMap(piece -> piece.nodeFacts().stream());
     }
 
     private String belief(NodeStreams node, NodeTimelines life, long moment) {

@@ -24,9 +24,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The report for a terminal: the verdict, the evidence, the checks, the faults and their effects, counts and latencies. It is
+/// The report for a terminal: the verdict, the evidence and its story, the checks, the faults and their effects, counts and latencies. It is
 /// plain text without colours, and makes control characters in values visible.
 public final class TextReport {
     private static final int MAX_EVIDENCE = 5;
@@ -35,6 +36,7 @@ public final class TextReport {
     private static final int MAX_REASONS = 8;
     private static final int MAX_STRIKES = 40;
     private static final int MAX_KEYS = 10;
+    private static final int MAX_MESSAGES = 24;
 
     /// A row of faults must fit into a line; the page has all of the text.
     private static final int MAX_CELL = 64;
@@ -42,8 +44,15 @@ public final class TextReport {
     private final History history;
     private final StringBuilder text = new StringBuilder();
 
+    private final Function<Evidence, List<String>> writers;
+
     private TextReport(History history) {
+        this(history, piece -> List.of());
+    }
+
+    private TextReport(History history, Function<Evidence, List<String>> writers) {
         this.history = history;
+        this.writers = writers;
     }
 
     /// The whole text, with a line feed at its end.
@@ -60,12 +69,14 @@ public final class TextReport {
     static String of(ReportedRun run) {
         Judgement judgement = run.judgement();
         Verdict verdict = judgement.verdict();
-        TextReport report = new TextReport(run.history());
+        TextReport report = new TextReport(run.history(), run::otherWriters);
         report.line(verdict.label().toUpperCase(Locale.ROOT) + ": " + Findings.headline(judgement));
         run.facts().ifPresent(facts -> facts.reservations().forEach(report::note));
         warnings(judgement).forEach(report::line);
         run.notes().forEach(report::note);
         report.evidence(judgement);
+        run.telling().ifPresent(story -> report.part("What happened", story.course()));
+        run.diagram(MAX_MESSAGES).ifPresent(report::messages);
         report.checks(judgement);
         report.strikes(run.timeline.strikes(), verdict);
         report.figures(run.figures, run.timeline.okPerSecond(run.history()));
@@ -102,6 +113,17 @@ public final class TextReport {
 
     private void line(String line) {
         text.append(line).append('\n');
+    }
+
+    private void part(String heading, List<String> lines) {
+        if (!lines.isEmpty()) {
+            line("\n" + heading);
+            lines.forEach(this::line);
+        }
+    }
+
+    private void messages(MessageDiagram diagram) {
+        part("Messages around the evidence (" + diagram.caption() + ")", diagram.lines());
     }
 
     private void note(String note) {
@@ -183,6 +205,7 @@ public final class TextReport {
                         .map(this::row)
                         .toList());
         more(deeper, piece.operations().size() - shown.size(), "operation", "");
+        writers.apply(piece).forEach(writer -> line(deeper + Printable.line(writer)));
         table(deeper, piece.nodeFacts().stream().limit(MAX_FACTS).map(TextReport::row).toList());
         more(deeper, piece.nodeFacts().size() - MAX_FACTS, "record", "");
         if (!piece.unknownOutcomes().isEmpty()) {
@@ -192,7 +215,7 @@ public final class TextReport {
                     .forEach(it -> outcomes.add("#" + it.operation() + ", " + it.sentence()));
             operations(deeper + "  ", outcomes, MAX_FACTS);
         }
-        Findings.Stuck stuck = Findings.stuck(finding, piece);
+        Findings.Stuck stuck = Findings.stuck(history, finding, piece);
         if (stuck.prefix() >= 0) {
             String order =
                     stuck.earliest()

@@ -52,6 +52,14 @@ record Timeline(
             return skipped == null && nodes.contains(node) && fault.startsWith(kind);
         }
 
+        String begins() {
+            return "strike %s, %s: %s".formatted(id, fault, where);
+        }
+
+        String ends() {
+            return "strike %s, %s, is lifted".formatted(id, fault);
+        }
+
         @JsonProperty
         String effect() {
             String probed =

@@ -3,9 +3,13 @@ package dev.ordeal.results.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.results.record.RunFacts;
 import java.nio.file.Path;
@@ -58,6 +62,30 @@ final class TextReportTest {
                           write  2   0       1        2.50 ms  4.00 ms  4.00 ms  4.00 ms
                           all    3   1       1        2.50 ms  4.00 ms  4.00 ms  4.00 ms
                         """);
+    }
+
+    /// The violation of `b` has a name, so its evidence comes before that of `a`.
+    @Test
+    void theLongestOrderUnderEvidenceIsThatOfItsOwnKey() {
+        String lines =
+                """
+                {"process":0,"type":"invoke","f":"swap","key":"a","value":1}
+                {"process":0,"type":"ok","f":"swap","key":"a","value":7}
+                {"process":0,"type":"invoke","f":"read","key":"b"}
+                {"process":0,"type":"ok","f":"read","key":"b","value":9}
+                """;
+        History history = TinyRun.history(folder, lines);
+        String check = "linearizable get-and-set";
+        RunRecord run = new RunRecord(history, List.of(), List.of(check), Expectations.none());
+        Finding finding = new Judge().check(check, run, Bounds.defaults());
+        assertThat(TextReport.ofHistory(history, new Judgement(List.of(finding))))
+                .containsSubsequence(
+                        "Evidence 1",
+                        "read b",
+                        "read of b=9",
+                        "Evidence 2",
+                        "swap a",
+                        "swap of a=1");
     }
 
     @Test

@@ -23,6 +23,7 @@
       if (one.steps.length) block.append(cycle(one));
       if (one.core.length) block.append(picture(one), operationsInvolved(one));
       if (one.operationsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.operationsLeftOut, "operation") + " more, all in verdict.json"));
+      if (one.writers.length) block.append(el("h4", {}, "Who wrote what they read"), el("ul", { class: "reasons" }, one.writers.map((w) => el("li", {}, w))));
       const logged = one.facts.filter((f) => f.incarnation < 0);
       if (logged.length < one.facts.length) block.append(nodeFacts({ facts: one.facts.filter((f) => f.incarnation >= 0) }));
       if (logged.length) block.append(el("h4", {}, "What the nodes wrote to their logs"), table(null, ["Node", "Line"], logged.map((f) => [f.node, el("code", {}, f.what)])));

@@ -1,0 +1,30 @@
+package dev.ordeal.results.record;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// A message from one machine to another in virtual time: a line of `nodes/messages.jsonl`.
+///
+/// @param arrivedNanos null if it never arrived
+/// @param fromPort 0 in the simulator, whose messages need no connection
+/// @param bytes 0 for an attempt to connect, and in the simulator
+/// @param trouble `held` or `dropped` by a cut, `refused` or `unread` by the receiver; null if there was none
+/// @param text its beginning
+public record RecordedMessage(
+        @JsonProperty("sent") long sentNanos,
+        @JsonProperty("arrived") @Nullable Long arrivedNanos,
+        String from,
+        int fromPort,
+        String to,
+        int toPort,
+        int bytes,
+        @Nullable String trouble,
+        String text) {
+    /// A damaged line may lack them.
+    public RecordedMessage {
+        Objects.requireNonNull(from);
+        Objects.requireNonNull(to);
+        Objects.requireNonNull(text);
+    }
+}
