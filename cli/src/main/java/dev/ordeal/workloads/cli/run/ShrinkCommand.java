@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.cli.run;
 
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
+import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
@@ -15,6 +16,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.JvmTrials;
 import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.RealTries;
 import dev.ordeal.workloads.session.Session;
 import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.workloads.sim.Shrinker;
@@ -24,6 +26,7 @@ import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.sim.Trials;
 import dev.ordeal.workloads.sim.Violation;
 import dev.ordeal.workloads.workload.Workload;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -40,12 +43,13 @@ import picocli.CommandLine.Parameters;
         name = "shrink",
         description = {
             "Reduces a violated run to a small one with the same kind of violation: in simulation, it leaves out faults, operations, nodes and disturbances, down to single messages.",
-            "A run of --cluster jvm stays there. Each try takes some seconds, so give it minutes.",
+            "A run of --cluster virtual or jvm stays there. Each try takes some seconds, so give it minutes.",
+            "A run on real nodes repeats only by chance: it is tried again and again with less time and fewer strikes, keys and clients. The last line says how often the small run showed the violation.",
             "It prints step by step what happens in the smallest run, and records that run with its plan."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:the run is not violated in simulation: there is nothing to shrink",
+            "0:the violation did not show again: there is nothing to shrink",
             "1:the run is violated, and the smallest such run was recorded",
             "254:bad arguments, or a plan that cannot be read",
             "255:the tool itself failed"
@@ -58,6 +62,11 @@ import picocli.CommandLine.Parameters;
             "  ordeal shrink --seed 17 --bug local-read"
         })
 public final class ShrinkCommand extends OrdealCommand {
+    /// The usual time limits.
+    private static final Duration SIMULATED = Duration.ofMinutes(2);
+
+    private static final Duration WITH_PROGRAMS = Duration.ofMinutes(10);
+
     @Parameters(
             arity = "0..1",
             paramLabel = "PLAN|RUN",
@@ -97,14 +106,13 @@ public final class ShrinkCommand extends OrdealCommand {
     @Option(
             names = "--runs",
             paramLabel = "N",
-            description = "The maximum number of simulated runs. Default: ${DEFAULT-VALUE}.")
+            description = "The maximum number of runs. Default: ${DEFAULT-VALUE}.")
     private int runs = 5000;
 
     @Option(
             names = "--within",
             paramLabel = "DURATION",
-            description =
-                    "The time limit. Default: 2m, and 10m for a run of --cluster virtual or jvm.")
+            description = "The time limit. Default: 2m in simulation, otherwise 10m.")
     private @Nullable Duration within;
 
     @Mixin private ResultsOption results;
@@ -116,11 +124,12 @@ public final class ShrinkCommand extends OrdealCommand {
         ClusterKind kind = given.spec().cluster();
         boolean inJvm = kind.isVirtual();
         boolean isElsewhere = !inJvm && kind != ClusterKind.SIM;
-        String system = given.spec().system();
-        WrongArgument.when(
-                isElsewhere && SimulatedSystems.named(system).isEmpty(),
-                "only a run in virtual time can be shrunk, and this one was on a %s cluster: find the violation with  ordeal run … --cluster virtual --seeds 1..20",
-                kind);
+        if (isElsewhere && SimulatedSystems.named(given.spec().system()).isEmpty()) {
+            WrongArgument.when(
+                    kind == ClusterKind.ATTACH,
+                    "a run on attached nodes cannot be shrunk, because each try needs new nodes: let Ordeal start them, with --cluster virtual, process, netns or docker");
+            return onRealNodes(given, recordedViolation().orElse(null));
+        }
         if (isElsewhere) {
             out().printf(
                             "this run was on a %s cluster; it is shrunk in simulation, where the same faults and operations may have other effects%n",
@@ -128,14 +137,31 @@ public final class ShrinkCommand extends OrdealCommand {
         }
         Scenario scenario = inJvm ? given : given.on(ClusterKind.SIM);
         Trials trials = inJvm ? new JvmTrials(scenario) : Simulation::run;
-        Optional<Shrunk> shrunk = shrink(scenario, trials, Duration.ofMinutes(inJvm ? 10 : 2));
+        Optional<Shrunk> shrunk = shrink(scenario, trials, inJvm ? WITH_PROGRAMS : SIMULATED);
         if (shrunk.isPresent()) {
             return report(scenario, shrunk.get());
+        }
+        Optional<Violation> real = isElsewhere ? recordedViolation() : Optional.empty();
+        if (real.isPresent()) {
+            out().println("the run is not violated in simulation, so it is shrunk where it ran");
+            return onRealNodes(given, real.get());
         }
         String valid = inJvm ? "any more" : "in simulation";
         String hint = isElsewhere ? "; ordeal replay repeats it on the cluster where it ran" : "";
         out().printf("the run is not violated %s: there is nothing to shrink%s%n", valid, hint);
         return 0;
+    }
+
+    /// Empty if only a plan is given, or its run is not violated.
+    private Optional<Violation> recordedViolation() {
+        return plan != null && Files.isDirectory(plan)
+                ? RealTries.violationOf(RunDirectory.open(plan))
+                : Optional.empty();
+    }
+
+    private int onRealNodes(Scenario given, @Nullable Violation violation) {
+        Bounds bounds = new Bounds(runs, Objects.requireNonNullElse(within, WITH_PROGRAMS));
+        return new RealShrinking(given, results.folder(), bounds, out()).carryOut(violation);
     }
 
     private Scenario scenario() {

@@ -119,13 +119,13 @@ final class ShrinkCommandTest {
     }
 
     @Test
-    void aRunOfARealSystemIsRefusedWithTheWayToShrinkIt() throws IOException {
+    void aRunOnAttachedNodesIsRefusedWithTheWayToShrinkIt() throws IOException {
         Workload workload = Workload.named("register").orElseThrow();
         Duration second = Duration.ofSeconds(1);
         RunSpec spec =
                 new RunSpec(
                         workload,
-                        "etcd",
+                        "src/test/resources/released/a182eaa1/yaml/running.yaml",
                         List.of(),
                         second,
                         1,
@@ -134,13 +134,13 @@ final class ShrinkCommandTest {
                         10,
                         2,
                         second,
-                        ClusterKind.PROCESS,
+                        ClusterKind.ATTACH,
                         null,
                         true,
                         false);
         Scenario scenario = Scenario.of(spec, Conditions.calm(Simulation.tuning(spec)));
         Path plan = Files.writeString(results.resolve("plan.json"), PlanJson.write(scenario));
         assertThat(ordeal("shrink", plan.toString())).isEqualTo(254);
-        assertThat(err.toString()).contains("only a run in virtual time can be shrunk");
+        assertThat(err.toString()).contains("a run on attached nodes cannot be shrunk");
     }
 }

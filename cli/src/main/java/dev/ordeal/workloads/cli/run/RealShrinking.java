@@ -1,0 +1,81 @@
+package dev.ordeal.workloads.cli.run;
+
+import static dev.ordeal.checker.linear.Descriptions.length;
+import static dev.ordeal.checker.linear.Descriptions.many;
+
+import dev.ordeal.workloads.cli.terminal.Interrupt;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.RealTries;
+import dev.ordeal.workloads.sim.ChanceShrinker;
+import dev.ordeal.workloads.sim.Shrinker;
+import dev.ordeal.workloads.sim.Violation;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// What `shrink` does and prints for a run on real nodes: a line for each try, the story of the smallest run, and what that proves.
+record RealShrinking(Scenario given, Path results, Shrinker.Bounds bounds, PrintWriter out) {
+    /// Returns the exit code.
+    ///
+    /// @param violation that of the recorded run; null if there is only its plan
+    int carryOut(@Nullable Violation violation) {
+        out.printf(
+                "a run on a %s cluster repeats only by chance, so each smaller one is tried several times, for at most %s in all%n",
+                given.spec().cluster(), length(bounds.time().toNanos()));
+        String what = " the search: the smallest run so far follows";
+        try (RealTries tries = new RealTries(results, violation, bounds.time(), this::print)) {
+            ChanceShrinker.Result result;
+            Interrupt interrupt = Interrupt.stopping(what, tries::stop, out);
+            try (interrupt) {
+                result = ChanceShrinker.shrink(given, tries, bounds.runs());
+            }
+            Optional<RealTries.Kept> kept = tries.publish();
+            if (kept.isEmpty()) {
+                out.printf(
+                        "the violation did not show in %s of the whole plan, so nothing was shrunk. That does not prove that it is gone. In virtual time a seed repeats it every time: ordeal run … --cluster virtual --seeds 1..20%n",
+                        tries(result.runs()));
+                return 0;
+            }
+            report(result, kept.get());
+            return ExitCode.VIOLATED.number();
+        }
+    }
+
+    private void print(RealTries.Try done) {
+        out.printf("try %s: %s: %s%n", done.number(), size(done.scenario()), done.outcome());
+        out.flush();
+    }
+
+    private void report(ChanceShrinker.Result result, RealTries.Kept kept) {
+        String how = result.finished() ? "shrunk" : "shrunk until it was stopped";
+        out.printf("%n%s in %s: ", how, tries(result.runs()));
+        out.printf("%s → %s%n%n", size(given), size(result.scenario()));
+        kept.story().forEach(out::println);
+        out.printf("%nreplay: %s%n", Program.command("replay", kept.directory().plan()));
+        out.printf("report: %s%n", kept.directory().report());
+        String again =
+                result.repeats() == 0
+                        ? "once, and was not tried again"
+                        : "once, and again in %s of %s"
+                                .formatted(result.shown(), tries(result.repeats()));
+        out.printf(
+                "This proves that %s are enough to violate %s: the small run did so %s. It does not prove that all of them are needed.%n",
+                size(result.scenario()), kept.violation(), again);
+    }
+
+    private static String size(Scenario scenario) {
+        return "%s, %s, %s and %s"
+                .formatted(
+                        many(scenario.plan().strikes().size(), "strike"),
+                        many(ChanceShrinker.keys(scenario).size(), "key"),
+                        many(scenario.spec().clients(), "client"),
+                        length(scenario.spec().time().toNanos()));
+    }
+
+    private static String tries(int count) {
+        return count == 1 ? "1 try" : count + " tries";
+    }
+}
