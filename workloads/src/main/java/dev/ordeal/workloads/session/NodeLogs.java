@@ -7,6 +7,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.results.record.RunDirectory;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// Adds to evidence what the nodes had written to their logs when a violation became visible. Nodes that record nothing else show
@@ -28,6 +30,9 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
 
     /// Further pieces of evidence of a check are left as they are.
     private static final int MAX_EVIDENCE = 5;
+
+    /// How the line begins that a node in virtual time gets into its log.
+    private static final String LOSS_OF_POWER = "the power failed";
 
     /// A line is noticed this long after it was written.
     private static final long LATE_NANOS = 100_000_000L;
@@ -43,18 +48,43 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
         List<Evidence> explained = new ArrayList<>();
         for (Evidence piece : evidence) {
             explained.add(
-                    piece.nodeFacts().isEmpty() && explained.size() < MAX_EVIDENCE
+                    explained.size() < MAX_EVIDENCE
                             ? new Evidence(
                                     piece.kind(),
                                     piece.sentence(),
                                     piece.operations(),
-                                    lastLines(piece),
+                                    facts(piece),
                                     piece.unknownOutcomes(),
                                     piece.steps())
                             : piece);
         }
         Verdict.Violated violated = new Verdict.Violated(sentence, explained);
         return new Finding(finding.check(), violated, finding.rules(), finding.details());
+    }
+
+    private List<NodeFact> facts(Evidence piece) {
+        if (piece.nodeFacts().isEmpty()) {
+            return lastLines(piece);
+        }
+        List<NodeFact> facts = new ArrayList<>();
+        history.nemesis(NodeFailed.class)
+                .filter(failed -> failed.hasEnded() && piece.sentence().contains(failed.sentence()))
+                .findFirst()
+                .flatMap(this::lossOfPowerBefore)
+                .ifPresent(facts::add);
+        facts.addAll(piece.nodeFacts());
+        return facts;
+    }
+
+    /// What a loss of power took from a node just before the start that failed. The evidence quotes only the log since that start.
+    private Optional<NodeFact> lossOfPowerBefore(NodeFailed failed) {
+        List<NodeFact> lines =
+                lastLines(List.of(failed.node()), Integer.MAX_VALUE, failed.timeNanos());
+        List<String> texts = lines.stream().map(NodeFact::what).toList();
+        int start = failed.log().isEmpty() ? -1 : texts.lastIndexOf(failed.log().getFirst());
+        return start > 0 && texts.get(start - 1).startsWith(LOSS_OF_POWER)
+                ? Optional.of(lines.get(start - 1))
+                : Optional.empty();
     }
 
     /// The last lines of the nodes that an observer's finding names, otherwise of each node up to the end of the operations.
@@ -107,6 +137,7 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
                     new String(end, StandardCharsets.UTF_8)
                             .lines()
                             .filter(line -> !line.isBlank())
+                            .map(line -> line.replace("\t", "    "))
                             .map(it ->
                                     it.length() > MAX_LENGTH
                                             ? it.substring(0, MAX_LENGTH) + "…"
