@@ -59,7 +59,8 @@ public record JudgedRun(
         }
         // Clear the interrupt that stopped the judge, because file operations would fail with it.
         Thread.interrupted();
-        ReportedRun reported = new ReportedRun(facts, run.history(), run.nodes(), judgement);
+        ReportedRun reported =
+                ReportedRun.in(directory, facts, run.history(), run.nodes(), judgement);
         Reports.write(directory, facts, reported);
         if (page != null) {
             Folders.write(page, HtmlReport.of(reported));
