@@ -204,12 +204,6 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                         "the ordeal of a system was described, but never run: end it with .run()");
             }
             String sentence = judged.text().strip();
-            if (!judged.story().isEmpty()) {
-                String story = String.join("\n  ", judged.story());
-                String[] parts = sentence.split("\\R", 2);
-                String rest = parts.length == 1 ? "" : parts[1].strip();
-                sentence = parts[0] + "\n\nWhat happened\n  " + story + "\n\n" + rest;
-            }
             decide(context, judged, sentence, "report:    %s%n".formatted(judged.report()));
         }
 
