@@ -35,7 +35,7 @@ public final class Formats {
     public static final HistoryFormat TIPOCKET = new ForeignFormat("tipocket");
 
     static final ForeignFormats FOREIGN =
-            ServiceLoader.load(ForeignFormats.class, Formats.class.getClassLoader())
+            ServiceLoader.load(ForeignFormats.class, new FirstJarLoader())
                     .findFirst()
                     .orElseGet(NoForeignFormats::new);
 
