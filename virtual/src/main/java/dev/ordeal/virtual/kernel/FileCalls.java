@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
+import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.List;
 
@@ -111,7 +112,21 @@ final class FileCalls {
             open.share();
             return program.open(thread, open, closes);
         }
-        return disk.open(thread, Paths.absolute(thread.process, folder, name), flags);
+        String path = Paths.absolute(thread.process, folder, name);
+        if (KernelFiles.isAbsent(path)) {
+            return LinuxError.NO_ENTRY;
+        }
+        String text = KernelFiles.text(thread.process, path);
+        return text == null ? disk.open(thread, path, flags) : open(thread, text, closes);
+    }
+
+    private long open(LinuxThread thread, String text, boolean closesOnExec) {
+        int file = Linux.inMemory(text.getBytes(StandardCharsets.ISO_8859_1));
+        try {
+            return program.openFile(thread, file, closesOnExec);
+        } finally {
+            Linux.close(file);
+        }
     }
 
     private static int descriptor(String name) {
@@ -171,7 +186,7 @@ final class FileCalls {
     }
 
     private long answer(LinuxThread thread, int file, String path, long to) {
-        boolean ofDisk = path.isEmpty() || paths.onDisk(path) != null;
+        boolean ofDisk = path.isEmpty() || path.startsWith("/memfd:") || paths.onDisk(path) != null;
         try {
             return thread.call == SystemCall.STATX
                     ? view.extended(

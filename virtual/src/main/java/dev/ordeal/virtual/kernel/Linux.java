@@ -180,21 +180,26 @@ final class Linux {
         return call(SystemCall.MKNOD, path(path), 0140755, 0);
     }
 
+    /// A descriptor of a new file in memory, at its beginning.
+    static int inMemory(byte[] bytes) {
+        int file = (int) call(SystemCall.MEMFD_CREATE, path("ordeal"), 1, 0);
+        for (int done = 0; done < bytes.length; ) {
+            int size = Math.min(SMALL.size(), bytes.length - done);
+            SMALL.put(bytes, done, size);
+            long written = call(SystemCall.PWRITE64, file, SMALL.address, size, done);
+            if (written <= 0) {
+                throw new IllegalStateException("cannot keep a file in memory: " + written);
+            }
+            done += (int) written;
+        }
+        return file;
+    }
+
     /// Keeps a program in memory.
     ///
     /// @return a path that can be started as long as this process lives
     static String program(byte[] bytes) {
-        long file = call(SystemCall.MEMFD_CREATE, path("program"), 1, 0);
-        for (int done = 0; done < bytes.length; ) {
-            int size = Math.min(SMALL.size(), bytes.length - done);
-            SMALL.put(bytes, done, size);
-            long written = call(SystemCall.WRITE, file, SMALL.address, size);
-            if (written <= 0) {
-                throw new IllegalStateException("cannot keep a program in memory: " + written);
-            }
-            done += (int) written;
-        }
-        return "/proc/" + ownNumber() + "/fd/" + file;
+        return "/proc/" + ownNumber() + "/fd/" + inMemory(bytes);
     }
 
     static int ownNumber() {

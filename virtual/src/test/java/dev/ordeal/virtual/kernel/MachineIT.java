@@ -67,6 +67,29 @@ final class MachineIT {
                 .containsExactly("one", "2027-01-15", "2027-01-16");
     }
 
+    /// A JVM reads them when it starts, and containers that come and go change the real ones.
+    @Test
+    void itsMountsAndCountersAreNotThoseOfTheRealMachine()
+            throws IOException, InterruptedException {
+        String script =
+                """
+                cut -d' ' -f5 /proc/self/mountinfo | xargs; cat /proc/self/cgroup
+                cat /proc/cgroups 2>/dev/null || echo no groups
+                getconf _NPROCESSORS_ONLN; sleep 100; cut -d. -f1 /proc/uptime; grep -c ^cpu /proc/stat
+                cut -d' ' -f10-17,22,24 /proc/$$/stat; grep VmRSS /proc/self/status | xargs
+                """;
+        assertThat(run(script, 1))
+                .containsExactly(
+                        "/ /proc /tmp /dev/shm",
+                        "0::/",
+                        "no groups",
+                        "1",
+                        "100",
+                        "2",
+                        "0 0 0 0 0 0 0 0 0 16384",
+                        "VmRSS: 65536 kB");
+    }
+
     /// Programs follow them.
     @Test
     void itsLimitsAreTheSameOnEachRealMachine() throws IOException, InterruptedException {
