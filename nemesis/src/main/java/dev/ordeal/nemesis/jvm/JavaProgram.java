@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /// A Java program whose threads run in the JVM of the simulation.
 final class JavaProgram extends Program {
     /// Lets a program take its Java storage, for example, where it would use a native library.
-    private static final String SIMULATED = "ordeal.simulated";
+    static final String SIMULATED = "ordeal.simulated";
 
     /// Where Netty is found. An ended process does not give back its memory, 4 MiB for each thread; so these pieces are smaller.
     private static final List<String> NETTY =

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeMap;
 
 /// Runs programs of any kind as nodes, each on a simulated machine with an address, a disk and a clock of its own.
@@ -41,7 +42,8 @@ final class LinuxHost extends VirtualHost {
         Machine machine = new Machine(node.name(), directory(node), view(node), beside);
         LinuxNode started = new LinuxNode(log);
         try {
-            started.add(machine.start(launch.command(), launch.environment(), started::prints));
+            List<String> command = RealJvm.command(launch, machine, spec.seed());
+            started.add(machine.start(command, launch.environment(), started::prints));
             for (Launch.Companion each : launch.companions()) {
                 Path own = directory(node).resolve(each.name() + ".log");
                 started.add(

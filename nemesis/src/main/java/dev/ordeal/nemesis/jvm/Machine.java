@@ -84,6 +84,11 @@ final class Machine {
         }
     }
 
+    /// The real folder that its programs find at `/tmp`.
+    Path tmp() {
+        return beside.resolve("tmp");
+    }
+
     /// Starts a program in the machine's folder.
     LinuxProgram start(
             List<String> command, Map<String, String> variables, Consumer<String> lines) {

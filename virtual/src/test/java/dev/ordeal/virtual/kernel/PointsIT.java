@@ -1,0 +1,92 @@
+package dev.ordeal.virtual.kernel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.virtual.agent.points.PointsJar;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Threads of a real JVM meet between two system calls.
+@Timeout(120)
+final class PointsIT {
+    private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
+
+    /// With the classes of the agent itself, as our own service has them.
+    private static final String CLASS_PATH =
+            Path.of("target/test-classes").toAbsolutePath()
+                    + ":"
+                    + Path.of("target/classes").toAbsolutePath();
+
+    @TempDir private Path folder;
+
+    /// Two threads count, once with a lock and once without.
+    static final class Counting {
+        static final int EACH = 1_000;
+
+        private static int locked;
+        private static int unlocked;
+
+        private Counting() {}
+
+        public static void main(String[] arguments) throws InterruptedException {
+            Thread other = new Thread(Counting::count);
+            other.start();
+            count();
+            other.join();
+            System.out.println(locked);
+            System.out.println(unlocked);
+        }
+
+        private static void count() {
+            for (int i = 0; i < EACH; i++) {
+                synchronized (Counting.class) {
+                    locked++;
+                }
+                unlocked++;
+                LockSupport.parkNanos(500_000);
+            }
+        }
+    }
+
+    private List<String> counts(String name) throws IOException, InterruptedException {
+        SimulatedMachines machines = new SimulatedMachines(folder.resolve(name), 1);
+        PointsJar.write(Files.createDirectories(machines.own("one")).resolve("points.jar"));
+        List<String> command =
+                List.of(
+                        JAVA.toString(),
+                        PointsJar.option("points.jar", 1),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        CLASS_PATH,
+                        Counting.class.getName());
+        machines.run(machines.start("one", command));
+        return machines.printed;
+    }
+
+    @Test
+    void anUpdateIsLostOnlyWithoutALockAndAlikeInEachRun() throws Exception {
+        List<String> counts = counts("first");
+
+        assertThat(counts).hasSize(2);
+        assertThat(Integer.parseInt(counts.get(0))).isEqualTo(2 * Counting.EACH);
+        assertThat(Integer.parseInt(counts.get(1))).isLessThan(2 * Counting.EACH);
+        assertThat(counts("again")).isEqualTo(counts);
+    }
+
+    @Test
+    void anOlderJvmGetsNoPoints() throws IOException {
+        Path java = Files.createFile(Files.createDirectory(folder.resolve("bin")).resolve("java"));
+        Files.createFile(Files.createDirectory(folder.resolve("lib")).resolve("libinstrument.so"));
+
+        Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
+        assertThat(PointsJar.fits(java)).isFalse();
+        Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        assertThat(PointsJar.fits(java)).isTrue();
+    }
+}
