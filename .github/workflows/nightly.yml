@@ -92,9 +92,9 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: mvn -B -ntp -pl checker -am verify -Dordeal.nightly=true
+      - run: mvn -B -ntp -pl proofs -am verify -Dordeal.nightly=true
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: failure()
         with:
           name: judge-reports
-          path: checker/target/surefire-reports
+          path: "*/target/surefire-reports"
