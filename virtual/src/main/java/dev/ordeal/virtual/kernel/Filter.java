@@ -22,6 +22,11 @@ final class Filter {
 
     private static final int LAUNCHERS_FILTER = 4;
 
+    private static final int NOT_PERMITTED = -1;
+
+    /// Some seconds of them: a few come while the launcher starts.
+    private static final int MOST_REFUSALS = 20_000;
+
     private final int listener;
 
     /// In the network of the machine, which has nothing but interfaces.
@@ -41,8 +46,14 @@ final class Filter {
     static Filter of(Process launcher) throws IOException {
         int handle = Linux.process((int) launcher.pid());
         try {
+            int refusals = 0;
             while (launcher.isAlive()) {
                 int copy = Linux.copy(handle, LAUNCHERS_FILTER);
+                if (copy == NOT_PERMITTED && ++refusals == MOST_REFUSALS) {
+                    launcher.destroyForcibly();
+                    throw new IOException(
+                            "this machine lets no process look into its children: allow it with sudo sysctl kernel.yama.ptrace_scope=1, or in a container with --cap-add SYS_PTRACE");
+                }
                 if (copy >= 0 && Linux.target("/proc/self/fd/" + copy).contains("seccomp")) {
                     return new Filter(copy, Linux.copy(handle, LAUNCHERS_SOCKET));
                 }
