@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -276,10 +277,13 @@ public final class Simulation {
             return work.call();
         }
         Thread waiting = Jdk.carrier(Thread.currentThread());
+        // Not isDone(): that is true a moment earlier, and asking for the result then yields.
+        AtomicBoolean hasResult = new AtomicBoolean();
         FutureTask<T> task =
                 new FutureTask<>(work) {
                     @Override
                     protected void done() {
+                        hasResult.set(true);
                         LockSupport.unpark(waiting);
                     }
                 };
@@ -287,7 +291,7 @@ public final class Simulation {
         thread.setDaemon(true);
         threads.standsStill = true;
         Jdk.start(thread);
-        while (!task.isDone()) {
+        while (!hasResult.get()) {
             Jdk.park(false, 0);
         }
         threads.standsStill = false;

@@ -9,6 +9,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /// Starts the small program that makes a simulated machine around another one (`launch.c`).
@@ -67,9 +68,15 @@ final class Launcher {
         builder.environment().clear();
         builder.environment().putAll(environment);
         FutureTask<Process> start = new FutureTask<>(builder::start);
-        TASKS.add(start);
+        // A task says that it is done a moment before it has its result. Whoever asks for that
+        // then lets other threads go on, which would make another run of the same seed.
+        AtomicBoolean hasResult = new AtomicBoolean();
+        TASKS.add(() -> {
+            start.run();
+            hasResult.set(true);
+        });
         LockSupport.unpark(THREAD);
-        while (!start.isDone()) {
+        while (!hasResult.get()) {
             Linux.sleep(50_000); // The simulation stands still meanwhile.
         }
         try {
