@@ -7,6 +7,7 @@ import dev.ordeal.node.bug.Bugs;
 import dev.ordeal.node.raft.Settings;
 import dev.ordeal.systems.raft.sim.RaftTuning;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -49,7 +50,9 @@ public record Recipe(
     /// @param retried the percentage of changes that clients repeat
     public record Load(
             int clients, double rate, int keys, OperationMix mix, Texts values, int retried) {
-        private static final Load USUAL = new Load(15, 150, 10, OperationMix.NONE);
+        private static final Load USUAL =
+                new Load(
+                        RunDefaults.CLIENTS, RunDefaults.RATE, RunDefaults.KEYS, OperationMix.NONE);
 
         /// A load with plain values and without repetitions.
         Load(int clients, double rate, int keys, OperationMix mix) {

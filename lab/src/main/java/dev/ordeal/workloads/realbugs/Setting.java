@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -35,11 +36,6 @@ public record Setting(
         Duration time,
         int lasting,
         double rate) {
-    private static final int CLIENTS = 15;
-    private static final double USUAL_RATE = 150;
-    private static final int KEYS = 10;
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
-
     /// Settings with the usual rate and the usual duration of faults.
     public Setting(
             String system,
@@ -48,7 +44,7 @@ public record Setting(
             String cluster,
             int nodes,
             Duration time) {
-        this(system, workload, faults, cluster, nodes, time, 1, USUAL_RATE);
+        this(system, workload, faults, cluster, nodes, time, 1, RunDefaults.RATE);
     }
 
     /// The same settings for another version or mode.
@@ -95,10 +91,10 @@ public record Setting(
                 time,
                 seed,
                 nodes,
-                CLIENTS,
+                RunDefaults.CLIENTS,
                 rate,
-                KEYS,
-                TIMEOUT,
+                RunDefaults.KEYS,
+                Duration.ofSeconds(RunDefaults.TIMEOUT_SECONDS),
                 ClusterKind.named(cluster)
                         .orElseThrow(() ->
                                 new IllegalArgumentException("there is no cluster " + cluster)),
@@ -148,7 +144,7 @@ public record Setting(
                         cluster,
                         nodes,
                         time.toSeconds(),
-                        rate == USUAL_RATE ? "" : " --rate " + Math.round(rate),
+                        rate == RunDefaults.RATE ? "" : " --rate " + Math.round(rate),
                         seed);
     }
 }
