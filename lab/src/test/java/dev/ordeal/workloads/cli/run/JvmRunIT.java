@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,11 +70,17 @@ final class JvmRunIT {
 
         assertThat(run(flags)).as("%s%s", out, err).isEqualTo(1);
         byte[] first = history();
+        Path messages = folder.resolve("results/latest/nodes/messages.jsonl");
+        byte[] firstMessages = Files.readAllBytes(messages);
         assertThat(run(flags)).as("%s%s", out, err).isEqualTo(1);
 
         assertThat(out.toString())
                 .containsPattern("seed \\d+: violated: (cut-off node: .+; )?[a-z ]+ of k");
         assertThat(history()).isEqualTo(first);
+        assertThat(messages).hasBinaryContent(firstMessages);
+        assertThat(folder.resolve("results/latest/report.html"))
+                .content(StandardCharsets.UTF_8)
+                .contains("<section id=\"messages\">");
         // Others began beside the violated one, and are not kept.
         try (Stream<Path> kept = Files.list(folder.resolve("results/runs"))) {
             assertThat(kept)
