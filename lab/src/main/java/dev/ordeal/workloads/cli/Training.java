@@ -7,6 +7,8 @@ import java.util.List;
 final class Training {
     /// The arguments are histories, and at the end an `ordeal.yaml`.
     public static void main(String[] files) {
+        // Else each start would open every jar before that of the command line, to find this class.
+        SignalMessage.register().withdraw();
         List<String> check = new ArrayList<>(List.of("check", "--model", "register"));
         check.addAll(List.of(files).subList(0, files.length - 1));
         List<String> run = List.of("run", "--system", files[files.length - 1]);
