@@ -61,7 +61,7 @@ record JavaCommand(
         String program = Path.of(command.getFirst()).getFileName().toString();
         if (!Set.of("java", "java.exe", "javaw.exe").contains(program)) {
             throw new ClusterException(
-                    "--cluster jvm runs Java programs, and a node is started with \"%s\": use a command that begins with java, or --cluster virtual"
+                    "one JVM runs Java programs, and a node is started with \"%s\": use a command that begins with java, or --cluster virtual"
                             .formatted(String.join(" ", command)));
         }
         Deque<String> words = new ArrayDeque<>(expanded(command.subList(1, command.size()), here));
@@ -118,7 +118,7 @@ record JavaCommand(
     private static ClusterException unsupported(
             List<String> command, String option, String advice) {
         return new ClusterException(
-                "--cluster jvm cannot run \"%s\", because of its option %s: %s, or use --cluster virtual"
+                "one JVM for all nodes cannot run \"%s\", because of its option %s: %s, or use --cluster virtual"
                         .formatted(String.join(" ", command), option, advice));
     }
 

@@ -44,7 +44,7 @@ final class JvmHost extends VirtualHost {
     private JavaCommand command(NodeId node, Launch launch) {
         if (!launch.companions().isEmpty()) {
             throw new ClusterException(
-                    "--cluster jvm runs one program for each node, and %s needs another one beside it: use --cluster virtual"
+                    "one JVM runs one program for each node, and %s needs another one beside it: use --cluster virtual"
                             .formatted(spec.system().name()));
         }
         return JavaCommand.read(launch.command(), directory(node), launch.environment());

@@ -113,7 +113,7 @@ final class JavaCommandTest {
         assertThatExceptionOfType(ClusterException.class)
                 .isThrownBy(() -> read("python3", "server.py"))
                 .withMessage(
-                        "--cluster jvm runs Java programs, and a node is started with \"python3 server.py\": use a command that begins with java, or --cluster virtual");
+                        "one JVM runs Java programs, and a node is started with \"python3 server.py\": use a command that begins with java, or --cluster virtual");
     }
 
     @Test

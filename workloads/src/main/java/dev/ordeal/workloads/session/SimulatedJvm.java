@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A child process in which runs of `--cluster jvm` happen in virtual time, one after the other. It ends with this process. The second run
+/// A child process in which runs happen in virtual time, one after the other. It ends with this process. The second run
 /// takes a half to three quarters of the processor time of the first, and is the same as in a new JVM, as far as we know: who reports a
 /// violation has to repeat it in a new one.
 final class SimulatedJvm implements AutoCloseable {

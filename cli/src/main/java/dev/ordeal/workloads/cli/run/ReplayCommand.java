@@ -54,6 +54,10 @@ public final class ReplayCommand extends OrdealCommand {
     /// So that the operation has not begun.
     private static final long BEFORE_NANOS = 1_000;
 
+    private static final String ANOTHER_RUN =
+            "For a debugger, all nodes are Java programs in one JVM. The plan stays, but the history is"
+                    + " another one. To debug the very run that you read, find it with --cluster one-jvm.";
+
     @Parameters(
             paramLabel = "PLAN|RUN",
             converter = RunPath.class,
@@ -63,8 +67,7 @@ public final class ReplayCommand extends OrdealCommand {
     @Option(
             names = "--cluster",
             paramLabel = "KIND",
-            description =
-                    "The kind of cluster: sim, process, netns or docker. Default: that of the plan.")
+            description = "The kind of cluster, as for ordeal run. Default: that of the plan.")
     private @Nullable String cluster;
 
     @Option(
@@ -72,7 +75,7 @@ public final class ReplayCommand extends OrdealCommand {
             paramLabel = "PORT",
             description =
                     "Wait for a debugger at this port of this machine before the first node starts."
-                            + " For Java programs in virtual time (--cluster jvm): time stands still"
+                            + " For Java programs in virtual time (--cluster one-jvm): time stands still"
                             + " while you look, and the run is the same.")
     private @Nullable Integer debug;
 
@@ -95,12 +98,19 @@ public final class ReplayCommand extends OrdealCommand {
             kind = Clusters.kind(cluster, ClusterKind.values());
         }
         String onCluster = cluster == null ? "" : " --cluster " + cluster;
+        if (debug != null && kind == ClusterKind.VIRTUAL) {
+            kind = ClusterKind.JVM;
+            onCluster = " --cluster " + Clusters.ONE_JVM;
+            if (recorded.spec().cluster() != ClusterKind.JVM) {
+                record.messages().println(ANOTHER_RUN);
+            }
+        }
         String repeat = Program.command("replay", Plans.file(plan)) + onCluster;
         WrongArgument.when(at != null && debug == null, "--at is for --debug 5005");
         if (debug != null) {
             WrongArgument.when(
                     kind != ClusterKind.JVM,
-                    "--debug is for Java programs in virtual time: add --cluster jvm"
+                    "--debug is for Java programs in virtual time: add --cluster one-jvm"
                             + " (docs/reference/debugging.md has other programs)");
             WrongArgument.when(debug < 1 || debug > 65_535, "--debug must be a port, such as 5005");
             record.debuggedAt(debug, at == null ? 0 : nanos(at));

@@ -234,7 +234,8 @@ public final class RunCommand extends OrdealCommand {
                 "auto: in one of these, the one that can inject the most of these faults on this machine.",
                 "sim: simulated, in virtual time. The same seed gives the same run, byte for byte.",
                 "virtual: any programs as they are, each on a simulated machine, in virtual time; as repeatable (Linux).",
-                "jvm: as Java programs, all in one JVM and in virtual time; as repeatable."
+                "one-jvm: as Java programs, all in one JVM and in virtual time; as repeatable. Faster, but it only imitates processes.",
+                "jvm: virtual where this machine allows it, and otherwise one-jvm."
             })
     private String cluster = RunDefaults.CLUSTER.toString();
 

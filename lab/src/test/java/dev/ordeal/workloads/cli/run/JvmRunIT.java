@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs `--cluster jvm` as docs/reference/virtual-time.md does.
+/// Runs `--cluster one-jvm` as docs/reference/virtual-time.md does.
 @Timeout(600)
 final class JvmRunIT {
     private final StringWriter out = new StringWriter();
@@ -50,7 +50,7 @@ final class JvmRunIT {
                                 "--system",
                                 folder.resolve("store/ordeal.yaml").toString(),
                                 "--cluster",
-                                "jvm",
+                                "one-jvm",
                                 "--results",
                                 folder.resolve("results").toString()));
         words.addAll(List.of(flags));
@@ -283,6 +283,6 @@ final class JvmRunIT {
         assertThat(run("--time", "3s")).isEqualTo(255);
 
         assertThat(err.toString())
-                .contains("--cluster jvm runs Java programs, and a node is started with \"python3");
+                .contains("one JVM runs Java programs, and a node is started with \"python3");
     }
 }

@@ -8,6 +8,7 @@ import dev.ordeal.workloads.cli.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,6 +39,10 @@ final class VirtualRunIT {
     }
 
     private int run(String... flags) {
+        return runOn("virtual", flags);
+    }
+
+    private int runOn(String cluster, String... flags) {
         List<String> words =
                 new ArrayList<>(
                         List.of(
@@ -46,7 +51,7 @@ final class VirtualRunIT {
                                 "--system",
                                 folder.resolve("store/ordeal.yaml").toString(),
                                 "--cluster",
-                                "virtual",
+                                cluster,
                                 "--results",
                                 folder.resolve("results").toString()));
         words.addAll(List.of(flags));
@@ -68,5 +73,24 @@ final class VirtualRunIT {
         assertThat(run(flags)).as("%s%s", out, err).isEqualTo(1);
 
         assertThat(history()).isEqualTo(first);
+    }
+
+    /// One JVM for all nodes could not start the child process.
+    @Test
+    void nodesOfTheClusterJvmAreRealProcesses() throws IOException {
+        Path store = folder.resolve("store");
+        assertThat(ordeal("init", "--client", "java", "--example", store.toString())).isZero();
+        Path server = store.resolve("Server.java");
+        String child =
+                "$0 new ProcessBuilder(\"/bin/echo\", \"a child\").inheritIO().start().waitFor();";
+        Files.writeString(
+                server, Files.readString(server).replaceFirst("void main\\(.*\\{", child));
+
+        int exitCode = runOn("jvm", "--time", "1s", "--nodes", "1", "--seed", "1");
+
+        assertThat(exitCode).as("%s%s", out, err).isZero();
+        assertThat(folder.resolve("results/latest/nodes/n1/node.log"))
+                .content(StandardCharsets.UTF_8)
+                .contains("a child");
     }
 }
