@@ -134,13 +134,13 @@ public record RunFacts(
                 List.of());
     }
 
-    /// The command that carries out the plan of a run of simulated JVMs with real processes; empty for other runs.
+    /// The command that carries out the plan of a run of programs in virtual time with real processes; empty for other runs.
     public Optional<String> commandForProcesses() {
-        if (!cluster.equals("jvm")) {
+        if (!cluster.equals("jvm") && !cluster.equals("virtual")) {
             return Optional.empty();
         }
         String there = "--cluster process";
-        String replaced = command.replace("--cluster jvm", there);
+        String replaced = command.replaceFirst("--cluster (one-jvm|jvm|virtual)", there);
         return Optional.of(replaced.equals(command) ? command + " " + there : replaced);
     }
 
