@@ -44,6 +44,11 @@ public final class RealBugs {
     private static final Duration ISOLATED = Duration.ofSeconds(8);
 
     private static final Setting JGROUPS_ISOLATED =
+            new Setting("jgroups-raft@1.1.4", "register", "partition:leader", "netns", 3, ISOLATED)
+                    .with(4, 60);
+
+    /// In virtual time: on real nodes, this version can stop answering after a partition, which is another bug.
+    private static final Setting JGROUPS_NOT_ISOLATED =
             new Setting("jgroups-raft@1.0.13", "register", "partition:leader", "jvm", 3, ISOLATED)
                     .with(4, 60);
 
@@ -54,6 +59,9 @@ public final class RealBugs {
 
     private static final Setting NATS =
             new Setting("nats", "register", "partition", "netns", 3, SHORT);
+
+    private static final Setting NATS_POWER =
+            new Setting("nats", "set", "power:all", "process", 3, Duration.ofSeconds(10));
 
     /// Write skew needs transactions that overlap, so the rate keeps most clients busy.
     private static final Setting POSTGRES =
@@ -118,8 +126,8 @@ public final class RealBugs {
                                     "a leader that is cut off from all others acknowledges writes",
                                     Kind.OPEN,
                                     "https://github.com/jgroups-extras/jgroups-raft/pull/372",
-                                    JGROUPS_ISOLATED.of("jgroups-raft@1.1.4"),
-                                    JGROUPS_ISOLATED)
+                                    JGROUPS_ISOLATED,
+                                    JGROUPS_NOT_ISOLATED)
                             .bySeed(1, "partition:leader", ISOLATED, "5s,1s"),
                     new RealBug(
                                     "hazelcast-ids",
@@ -146,19 +154,21 @@ public final class RealBugs {
                                     null)
                             .bySeed(1, HALVES, VIRTUAL),
                     new RealBug(
-                            "postgres-write-skew",
-                            "serializable transactions show write skew",
-                            Kind.FIXED,
-                            "https://jepsen.io/analyses/postgresql-12.3",
-                            POSTGRES.of("postgres@12.3"),
-                            POSTGRES),
+                                    "postgres-write-skew",
+                                    "serializable transactions show write skew",
+                                    Kind.FIXED,
+                                    "https://jepsen.io/analyses/postgresql-12.3",
+                                    POSTGRES.of("postgres@12.3"),
+                                    POSTGRES)
+                            .bySeedOfPrograms(1, "none", Duration.ofSeconds(3)),
                     new RealBug(
-                            "mariadb-lost-update",
-                            "repeatable read loses updates",
-                            Kind.DOCUMENTED,
-                            "https://mariadb.com/kb/en/innodb-system-variables/#innodb_snapshot_isolation",
-                            MARIADB.of("mariadb:repeatable-read"),
-                            MARIADB),
+                                    "mariadb-lost-update",
+                                    "repeatable read loses updates",
+                                    Kind.DOCUMENTED,
+                                    "https://mariadb.com/kb/en/innodb-system-variables/#innodb_snapshot_isolation",
+                                    MARIADB.of("mariadb:repeatable-read"),
+                                    MARIADB)
+                            .bySeedOfPrograms(1, "none", Duration.ofSeconds(1)),
                     new RealBug(
                             "galera-lost-update",
                             "repeatable read loses updates, also of different nodes",
@@ -167,12 +177,13 @@ public final class RealBugs {
                             GALERA.of("galera:repeatable-read"),
                             GALERA),
                     new RealBug(
-                            "postgres-repeatable-read",
-                            "repeatable read is snapshot isolation, and shows write skew",
-                            Kind.DOCUMENTED,
-                            "https://www.postgresql.org/docs/15/transaction-iso.html",
-                            POSTGRES.of("postgres:repeatable-read"),
-                            POSTGRES.of("postgres")),
+                                    "postgres-repeatable-read",
+                                    "repeatable read is snapshot isolation, and shows write skew",
+                                    Kind.DOCUMENTED,
+                                    "https://www.postgresql.org/docs/15/transaction-iso.html",
+                                    POSTGRES.of("postgres:repeatable-read"),
+                                    POSTGRES.of("postgres"))
+                            .bySeedOfPrograms(1, "none", Duration.ofSeconds(3)),
                     new RealBug(
                             "postgres-standby-reads",
                             "a standby answers reads without the latest acknowledged writes",
@@ -189,26 +200,37 @@ public final class RealBugs {
                                     ETCD)
                             .bySeedOfPrograms(1, "partition", Duration.ofSeconds(4)),
                     new RealBug(
-                            "etcd-lock-lease",
-                            "two clients hold a lock when the first one keeps it longer than its lease",
-                            Kind.DOCUMENTED,
-                            "https://github.com/etcd-io/etcd/issues/11456",
-                            ETCD_LOCKS.of("etcd:unfenced-locks"),
-                            ETCD_LOCKS),
+                                    "etcd-lock-lease",
+                                    "two clients hold a lock when the first one keeps it longer than its lease",
+                                    Kind.DOCUMENTED,
+                                    "https://github.com/etcd-io/etcd/issues/11456",
+                                    ETCD_LOCKS.of("etcd:unfenced-locks"),
+                                    ETCD_LOCKS)
+                            .bySeedOfPrograms(1, "none", Duration.ofSeconds(5)),
                     new RealBug(
-                            "redis-failover",
-                            "a fail-over loses writes that the old primary acknowledged",
-                            Kind.DOCUMENTED,
-                            "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
-                            REDIS.of("redis:no-wait"),
-                            REDIS),
+                                    "redis-failover",
+                                    "a fail-over loses writes that the old primary acknowledged",
+                                    Kind.DOCUMENTED,
+                                    "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
+                                    REDIS.of("redis:no-wait"),
+                                    REDIS)
+                            .bySeedOfPrograms(2, "partition:leader", Duration.ofSeconds(30)),
                     new RealBug(
-                            "nats-direct-reads",
-                            "any replica of a stream answers direct reads from its own state",
-                            Kind.DOCUMENTED,
-                            "https://github.com/nats-io/nats-architecture-and-design/blob/main/adr/ADR-31.md",
-                            NATS.of("nats:direct-reads"),
-                            NATS),
+                                    "nats-direct-reads",
+                                    "any replica of a stream answers direct reads from its own state",
+                                    Kind.DOCUMENTED,
+                                    "https://github.com/nats-io/nats-architecture-and-design/blob/main/adr/ADR-31.md",
+                                    NATS.of("nats:direct-reads"),
+                                    NATS)
+                            .bySeedOfPrograms(1, "partition", Duration.ofSeconds(5)),
+                    new RealBug(
+                                    "nats-power",
+                                    "a stream is gone after all its servers have lost their power",
+                                    Kind.DOCUMENTED,
+                                    "https://github.com/nats-io/nats-server/issues/7564",
+                                    NATS_POWER,
+                                    null)
+                            .bySeedOfPrograms(1, "power:all", Duration.ofSeconds(2)),
                     new RealBug(
                                     "zookeeper-local-reads",
                                     "a server answers reads from its own state",
