@@ -1,8 +1,9 @@
 package dev.ordeal.checker.linear;
 
 import dev.ordeal.checker.bounds.Budget;
+import java.util.Arrays;
 
-/// A map from longs to numbers, with open addressing and without removal. Keys are at least 0; the value 0 means that the key is
+/// A map from longs to numbers, with open addressing and without removal of single keys. Keys are at least 0; the value 0 means that the key is
 /// missing.
 final class LongIntMap {
     private final Budget budget;
@@ -41,6 +42,11 @@ final class LongIntMap {
         if (size * 2 > keys.length) {
             grow();
         }
+    }
+
+    void clear() {
+        Arrays.fill(values, 0);
+        size = 0;
     }
 
     private void grow() {

@@ -277,15 +277,17 @@ final class Search<S> {
                 }
                 push(configuration);
             }
-            long next = next();
-            if (next < 0) {
-                return violated();
-            }
-            from = (int) (next >>> 32);
-            by = (int) next;
-            restore(from);
+            do {
+                long next = next();
+                if (next < 0) {
+                    return violated();
+                }
+                from = (int) (next >>> 32);
+                by = (int) next;
+                restore(from);
+                budget.step();
+            } while (transitions.next(state, kind[by]) == Transitions.NONE);
             take(by);
-            budget.step();
         }
     }
 
@@ -433,7 +435,6 @@ final class Search<S> {
             // If it is not invoked yet, another operation may hold its slot.
             boolean open = part.invokeRank(goal) < part.returnRank(byReturn[at]);
             if (!(open && isDone(slot[goal]))
-                    && transitions.next(state, kind[goal]) == Transitions.NONE
                     && transitions.neverFits(state, kind[goal])
                     && !isRescued(goal, invokedBefore[l])) {
                 lostLevel = Math.max(lostLevel, l);
@@ -559,8 +560,9 @@ final class Search<S> {
             lostLevel = Math.max(lostLevel, level[robbed]);
             return;
         }
-        int next = transitions.next(state, kind[i]);
-        if (next == Transitions.NONE || (level[i] == NEVER && isPointless(next))) {
+        // With the values ahead, the first candidate mostly succeeds. The states after the others
+        // would take most of the memory, so they are asked only at their turn whether they fit.
+        if ((ahead == null || level[i] == NEVER) && !isUseful(i)) {
             return;
         }
         if (stamp[kind[i]] == stampNow) {
@@ -575,6 +577,11 @@ final class Search<S> {
         }
         stamp[kind[i]] = stampNow;
         candidates[candidateCount++] = i;
+    }
+
+    private boolean isUseful(int i) {
+        int next = transitions.next(state, kind[i]);
+        return next != Transitions.NONE && !(level[i] == NEVER && isPointless(next));
     }
 
     /// A reader that would never find its value after this operation, or -1.

@@ -6,6 +6,7 @@ import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.model.Access;
 import dev.ordeal.checker.model.Call;
 import dev.ordeal.checker.model.Model;
+import dev.ordeal.checker.model.SharedState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -15,7 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The transitions of a model for one part, as a table that is filled on demand. States and kinds of call are numbered in the order
-/// of their first appearance, and the model computes each step once. So the search can pack the states of any model. State 0 is the
+/// of their first appearance, and the model seldom computes a step twice. So the search can pack the states of any model. State 0 is the
 /// initial one.
 ///
 /// @param <S> the state
@@ -29,6 +30,9 @@ final class Transitions<S> {
     private static final int BYTES_A_STATE = 100;
     private static final int BYTES_A_KIND = 250;
     private static final int FEW_KINDS = 64;
+
+    /// With many kinds, an entry is needed only while its operations are open. A table of all would be the largest and slowest part.
+    private static final int MOST_ASKED = 1 << 16;
 
     private record Kind(int f, int key, int argument, int result, Outcome outcome) {}
 
@@ -115,8 +119,12 @@ final class Transitions<S> {
         return known > 0 ? known - 2 : known == NEVER_FITS ? NONE : ask(state, kind);
     }
 
-    /// Whether a call that is impossible in a state remains so until another call [rescues][#rescues] the state.
+    /// Whether a call is impossible in a state, and remains so until another call [rescues][#rescues] the state.
     boolean neverFits(int state, int kind) {
+        // With many kinds, the state after a call that is far ahead would never be used.
+        if (known(state, kind) == 0 && (fewKinds || !leadsTo(state, kind))) {
+            int unused = ask(state, kind);
+        }
         return known(state, kind) == NEVER_FITS;
     }
 
@@ -163,6 +171,9 @@ final class Transitions<S> {
         if (fewKinds) {
             rows[state][kind] = entry;
         } else {
+            if (asked.size() == MOST_ASKED) {
+                asked.clear();
+            }
             asked.put(((long) state << 32) | kind, entry);
         }
         return next;
@@ -191,6 +202,7 @@ final class Transitions<S> {
         return switch (state) {
             case String text -> 40L + text.length();
             case Collection<?> many -> 40L + 8L * many.size();
+            case SharedState shared -> shared.ownBytes();
             case Map<?, ?> map -> 60L + 50L * map.size();
             default -> 24;
         };

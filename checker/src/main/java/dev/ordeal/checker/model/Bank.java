@@ -16,9 +16,14 @@ import java.util.Optional;
         also = {"read: get balances", "transfer: move pay"})
 public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.Accounts> {
     /// The amounts by account: balances, or if these are not known, only the changes by transfers so far.
-    public record Accounts(boolean known, Map<String, Long> amounts) {
+    public record Accounts(boolean known, Map<String, Long> amounts) implements SharedState {
         public Accounts {
             amounts = SharedMap.of(amounts);
+        }
+
+        @Override
+        public long ownBytes() {
+            return shared().ownBytes();
         }
 
         private SharedMap<String, Long> shared() {

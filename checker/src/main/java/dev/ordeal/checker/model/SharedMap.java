@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Its hash code is not that of other maps, which is a sum of plain numbers: states that differ by a transfer from one key to another would
 /// all have the same.
-final class SharedMap<K, V> extends AbstractMap<K, V> {
+final class SharedMap<K, V> extends AbstractMap<K, V> implements SharedState {
     private final SharedList<Map.Entry<K, V>> entries;
 
     /// Different keys may be equal in this order.
@@ -99,6 +99,13 @@ final class SharedMap<K, V> extends AbstractMap<K, V> {
     public @Nullable V get(Object key) {
         int place = find((K) key);
         return place < 0 ? null : entries.get(place).getValue();
+    }
+
+    /// Two changes, each with an entry and a path through the tree.
+    @Override
+    public long ownBytes() {
+        int depth = Integer.SIZE - Integer.numberOfLeadingZeros(size());
+        return 32 + 2 * (24 + 32L * depth);
     }
 
     @Override

@@ -20,20 +20,26 @@ final class SeveralRegistersTest {
 
     @Test
     void theStepsGrowAsTheHistoryDoes() {
+        isDecided(history(6), Bounds.defaults().withSteps(20L * OPERATIONS));
+    }
+
+    @Test
+    void aStateOfManyRegistersTakesLittleMemory() {
+        isDecided(history(200), Bounds.defaults().withBytes(2_500L * OPERATIONS));
+    }
+
+    private static void isDecided(History history, Bounds bounds) {
         var results =
                 Linearizability.check(
-                        history(),
-                        new MultiRegister("multi-register"),
-                        "search",
-                        Bounds.defaults().withSteps(20L * OPERATIONS));
+                        history, new MultiRegister("multi-register"), "search", bounds);
         assertThat(results)
                 .singleElement()
                 .extracting(Linearizability.PartResult::decision)
                 .isInstanceOf(Decision.Linearizable.class);
     }
 
-    /// Ten clients write or read two of six registers at a moment between their calls and returns.
-    private static History history() {
+    /// Ten clients write or read two of the registers at a moment between their calls and returns.
+    private static History history(int registers) {
         SplittableRandom random = new SplittableRandom(1);
         HistoryBuilder builder = new HistoryBuilder();
         Map<String, Object> state = new HashMap<>();
@@ -48,8 +54,8 @@ final class SeveralRegistersTest {
             int c = random.nextInt(10);
             boolean writes = c < 5;
             if (stages.get(c) == 0) {
-                int first = random.nextInt(6);
-                int second = (first + 1 + random.nextInt(5)) % 6;
+                int first = random.nextInt(registers);
+                int second = (first + 1 + random.nextInt(registers - 1)) % registers;
                 Object value = invoked++;
                 open.set(c, Map.of("k" + first, value, "k" + second, value));
                 Result argument = writes ? new Result.Value(open.get(c)) : new Result.Unknown();
