@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Spec;
 
 /// The options that systems add to a command. Those of another system than the tested one are accepted, so that one campaign can have several
 /// systems.
+@Command // Else picocli refuses this mixin where no system has an option.
 public final class SystemOptions {
     /// By name. Of two systems with the same option, the first one describes it.
     private final Map<String, SystemOption> declared = new LinkedHashMap<>();
