@@ -46,9 +46,23 @@ final class VirtualTest {
 
     private static final int MOST_SWITCHES = 3;
 
+    /// A short test takes milliseconds, and some of its mistakes show in one schedule of thirty. So each of the usual seeds tries more.
+    private static final int FURTHER_SCHEDULES = 20;
+
+    private static final int USUAL_SEEDS = 10;
+    private static final int ACCESSES_OF_SHORT_TEST = 200;
+    private static final int STEPS_OF_SHORT_TEST = 200;
+
+    /// Far from the seeds that users try.
+    private static final long FIRST_FURTHER_SCHEDULE = 1_000_000_000;
+
     static final ObjectMapper JSON = new ObjectMapper();
 
     private final Request request;
+
+    /// The seed of the turns that threads take.
+    private final long schedule;
+
     private Shared shared;
     private final List<String> printed = Collections.synchronizedList(new ArrayList<>());
     private final Ordeal ordeal;
@@ -58,12 +72,20 @@ final class VirtualTest {
     ///
     /// @param lines that touched it
     /// @param accesses how often they did
-    private record Shared(Set<String> lines, long accesses) {
-        static final Shared UNKNOWN = new Shared(Set.of(), 0);
+    /// @param steps of all threads
+    private record Shared(Set<String> lines, long accesses, long steps) {
+        static final Shared UNKNOWN = new Shared(Set.of(), 0, 0);
+
+        boolean isOfShortTest() {
+            return accesses > 0
+                    && accesses <= ACCESSES_OF_SHORT_TEST
+                    && steps <= STEPS_OF_SHORT_TEST;
+        }
     }
 
-    private VirtualTest(Request request, Shared shared) {
+    private VirtualTest(Request request, long schedule, Shared shared) {
         this.request = request;
+        this.schedule = schedule;
         this.shared = shared;
         this.ordeal = new Ordeal(request.seed(), Path.of(request.folder()), null, true);
     }
@@ -82,21 +104,40 @@ final class VirtualTest {
             if (shared == null) {
                 // The JDK does some things once in a JVM. After this, no run is the first.
                 Request first = request.with(0, request.folder() + "/warm", null);
-                VirtualTest warmUp = new VirtualTest(first, Shared.UNKNOWN);
+                VirtualTest warmUp = new VirtualTest(first, 0, Shared.UNKNOWN);
                 var unused = warmUp.run();
                 shared = warmUp.shared;
                 warm.put(test, shared);
             }
+            VirtualTest chosen = new VirtualTest(request, schedule(request, shared), shared);
             Debugger.await();
-            answers.println(JSON.writeValueAsString(new VirtualTest(request, shared).run()));
+            answers.println(JSON.writeValueAsString(chosen.run()));
         }
         // Threads of the tests may be left.
         Runtime.getRuntime().halt(0);
     }
 
+    /// The schedule of a seed: the first further one that makes the test fail, or else the seed itself.
+    private static long schedule(Request request, Shared shared)
+            throws InterruptedException, IOException {
+        long seed = request.seed();
+        if (seed < 1 || seed > USUAL_SEEDS || !shared.isOfShortTest()) {
+            return seed;
+        }
+        Request unseen = request.with(seed, request.folder() + "/warm", null);
+        for (int i = 0; i < FURTHER_SCHEDULES; i++) {
+            long schedule = FIRST_FURTHER_SCHEDULE + seed * FURTHER_SCHEDULES + i;
+            VirtualTest trial = new VirtualTest(unseen, schedule, shared);
+            if (trial.run().race() != null || trial.failure != null) {
+                return schedule;
+            }
+        }
+        return seed;
+    }
+
     Reply run() throws InterruptedException, IOException {
         Files.createDirectories(ordeal.folder());
-        Simulation simulation = new Simulation(request.seed());
+        Simulation simulation = new Simulation(schedule);
         simulation.console((node, line) -> printed.add(line));
         if (request.steps() != null) {
             simulation.world.recordSteps(Path.of(request.steps()));
@@ -130,7 +171,11 @@ final class VirtualTest {
         if (!ordeal.recorder().isEmpty()) {
             ordeal.recorder().writeTo(ordeal.folder().resolve("history.jsonl"));
         }
-        shared = new Shared(simulation.sharedLines(), simulation.sharedAccesses());
+        shared =
+                new Shared(
+                        simulation.sharedLines(),
+                        simulation.sharedAccesses(),
+                        simulation.world.scheduler.steps());
         Race race = simulation.race();
         return Reply.of(
                 ordeal,
@@ -144,21 +189,21 @@ final class VirtualTest {
     /// How often threads take turns, and when, decides which mistakes show. So one half of the seeds has a few switches, at lines that touched
     /// what several threads of the first run used. The other half has one in so many accesses to memory, at these lines or anywhere.
     private void takeTurns(Simulation simulation) {
-        long seed = request.seed();
-        long half = Math.floorDiv(seed, 2);
+        long half = Math.floorDiv(schedule, 2);
         simulation.preemption = 2 << (Math.floorMod(half, 5) * 2);
-        if (shared.accesses == 0 || seed % 4 == 0) {
+        if (shared.accesses == 0 || schedule % 4 == 0) {
             return;
         }
         simulation.lines = shared.lines;
-        if (seed % 2 != 0) {
-            // The first one walks through the run, from seed to seed.
+        if (schedule % 2 != 0) {
+            // The first one walks through the run, from one schedule to the next.
             long first = 1 + Math.floorMod(half * (shared.accesses * 5 / 8 | 1), shared.accesses);
             LongStream others =
-                    new SplittableRandom(seed)
+                    new SplittableRandom(schedule)
                             .longs(Math.floorMod(half, MOST_SWITCHES), 1, shared.accesses + 1);
             simulation.switches =
                     LongStream.concat(LongStream.of(first), others).sorted().distinct().toArray();
+            simulation.switchesEnd = 2 * shared.accesses;
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// Tests of users whose code has one of the usual mistakes with threads. [Correct] has the same without it.
@@ -190,6 +191,43 @@ final class Mistakes {
     void plainFlag() throws InterruptedException {
         Letter letter = new Letter();
         inParallel(letter::post, () -> assertThat(letter.read()).isIn(null, "hello"));
+    }
+
+    private static final class Purse {
+        private int coins = 10;
+
+        synchronized void give(Purse other) {
+            synchronized (other) {
+                coins--;
+                other.coins++;
+            }
+        }
+    }
+
+    /// Few schedules switch between the two locks.
+    @OrdealTest(repeatable = true)
+    void pursesLockedInBothOrders() throws InterruptedException {
+        Purse mine = new Purse();
+        Purse yours = new Purse();
+        inParallel(() -> mine.give(yours), () -> yours.give(mine));
+        assertThat(mine.coins).isEqualTo(10);
+    }
+
+    private boolean stops;
+
+    /// The loop goes on after the last switch that a seed has chosen.
+    @OrdealTest(repeatable = true)
+    void loopOnAPlainFlag() throws InterruptedException {
+        inParallel(
+                () -> {
+                    while (!stops) {
+                        count++;
+                    }
+                },
+                () -> {
+                    LockSupport.parkNanos(5_000_000);
+                    stops = true;
+                });
     }
 
     private static final class Node {

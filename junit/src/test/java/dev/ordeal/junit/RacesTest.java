@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -76,6 +77,16 @@ final class RacesTest {
             })
     void correctProgramsAreNotAccused(String method) {
         assertThat(run(OrderedPrograms.class, method)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pursesLockedInBothOrders, deadlock", "loopOnAPlainFlag, data race: stops"})
+    void aMistakeThatFewSchedulesShowIsFoundToo(String method, String found) {
+        assertThat(run(Mistakes.class, method))
+                .singleElement()
+                .extracting(Throwable::getMessage)
+                .asString()
+                .contains(found);
     }
 
     @Test

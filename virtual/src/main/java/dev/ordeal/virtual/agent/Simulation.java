@@ -70,6 +70,9 @@ public final class Simulation {
     /// The times at these lines at which the thread loses it, by their numbers and in order; null: [#preemption] decides.
     public long @Nullable [] switches;
 
+    /// After this many times at these lines, [#preemption] decides again: a thread may wait in a loop for another one.
+    public long switchesEnd = Long.MAX_VALUE;
+
     private long passed;
 
     public Simulation(long seed) {
@@ -185,7 +188,7 @@ public final class Simulation {
             }
             passed++;
         }
-        long[] chosen = where == null ? null : switches;
+        long[] chosen = where == null || passed > switchesEnd ? null : switches;
         if (chosen == null ? !world.isOneIn(preemption) : Arrays.binarySearch(chosen, passed) < 0) {
             return;
         }
