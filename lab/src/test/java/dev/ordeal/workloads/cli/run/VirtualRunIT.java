@@ -86,7 +86,7 @@ final class VirtualRunIT {
         Files.writeString(
                 server, Files.readString(server).replaceFirst("void main\\(.*\\{", child));
 
-        int exitCode = runOn("jvm", "--time", "1s", "--nodes", "1", "--seed", "1");
+        int exitCode = runOn("jvm", "--time", "1s", "--seed", "1");
 
         assertThat(exitCode).as("%s%s", out, err).isZero();
         assertThat(folder.resolve("results/latest/nodes/n1/node.log"))
