@@ -22,7 +22,8 @@ public record LogRules(List<String> failures, List<String> allowed, List<String>
                             "panicked at",
                             "/\\bFATAL\\b(?!:  )|\\bPANIC:  /",
                             "Exception in thread",
-                            "/(?i)\\bout of memory\\b|\\bOutOfMemoryError\\b/",
+                            // Not a warning that speaks of the error in the middle of a sentence.
+                            "/(?i)\\bout of memory\\b|\\.OutOfMemoryError\\b|\\bOutOfMemoryError(:|$| thrown)/",
                             "AddressSanitizer"),
                     List.of());
 

@@ -93,6 +93,7 @@ final class DescriptionTest {
                                 "page 17 torn",
                                 "page x torn",
                                 memory,
+                                "may lead to a crash with OutOfMemoryError (decrease the heap)",
                                 "-XX:+HeapDumpOnOutOfMemoryError"))
                 .filteredOn(line -> failures.matcher(line).find())
                 .containsExactly("panic: x", "we lost data", "page 17 torn", memory);
