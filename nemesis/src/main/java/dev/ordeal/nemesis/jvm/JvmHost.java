@@ -3,30 +3,19 @@ package dev.ordeal.nemesis.jvm;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
-import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Launch;
-import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.virtual.agent.VirtualNode;
 import java.nio.file.Path;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /// Runs Java programs as nodes in the JVM of the simulation.
 final class JvmHost extends VirtualHost {
-    private static final int FIRST_PORT = 20_000;
-
     JvmHost(ClusterSpec spec) {
         super(spec);
     }
 
     @Override
     void place(NodeId node) {
-        SortedMap<String, Address> own = new TreeMap<>();
-        for (TestedSystem.Port port : spec.system().ports()) {
-            int number = FIRST_PORT + 10 * published.size() + own.size();
-            own.put(port.name(), new Address("127.0.0.1", number));
-        }
-        published.put(node, own);
+        placeOnLoopback(node);
     }
 
     @Override

@@ -14,9 +14,17 @@ import java.util.Optional;
 public final class LinuxCluster {
     private LinuxCluster() {}
 
-    public static LiveCluster create(ClusterSpec spec, Scheduler scheduler) {
+    /// Where nodes are told to listen.
+    public enum Addresses {
+        /// At their machine's address and the usual ports, as in production.
+        OWN,
+        /// At 127.0.0.1, each at other ports. Programs for `--cluster jvm` may know no other host.
+        LOOPBACK
+    }
+
+    public static LiveCluster create(ClusterSpec spec, Scheduler scheduler, Addresses addresses) {
         OptionalLibraries.VIRTUAL_TIME.require();
-        return new LiveCluster(spec, scheduler, new LinuxHost(spec));
+        return new LiveCluster(spec, scheduler, new LinuxHost(spec, addresses));
     }
 
     /// Why this machine cannot run such a cluster, and what to do; empty if it can.

@@ -11,13 +11,20 @@ import java.util.TreeMap;
 
 /// Runs programs of any kind as nodes, each on a simulated machine with an address, a disk and a clock of its own.
 final class LinuxHost extends VirtualHost {
-    LinuxHost(ClusterSpec spec) {
+    private final LinuxCluster.Addresses addresses;
+
+    LinuxHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
         super(spec);
+        this.addresses = addresses;
     }
 
-    /// As in production, all nodes have the usual ports. Outside of a simulation nobody connects to them.
+    /// Outside of a simulation nobody connects to the nodes.
     @Override
     void place(NodeId node) {
+        if (addresses == LinuxCluster.Addresses.LOOPBACK) {
+            placeOnLoopback(node);
+            return;
+        }
         String ip =
                 ProgramWithStreams.isNeeded()
                         ? simulation().world.net.host(node.name()).address.getHostAddress()

@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.NodeDisks;
 import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ClockReading;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.NodeEvidence;
@@ -25,10 +26,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 
 /// Nodes on the simulated machines of the simulation that this code runs in.
 abstract class VirtualHost extends PublishedHost<Program> {
+    private static final int FIRST_PORT = 20_000;
+
     /// What [NodeEvidence] names.
     private static final List<String> EVIDENCE = List.of("applied.jsonl", "events.jsonl");
 
@@ -77,6 +82,16 @@ abstract class VirtualHost extends PublishedHost<Program> {
 
     private void spares(NodeId node, String file) {
         machine(node).disk.spares(directory(node).resolve(file).toAbsolutePath().normalize());
+    }
+
+    /// Gives a node ports of its own at 127.0.0.1, as it has among the processes of one machine.
+    final void placeOnLoopback(NodeId node) {
+        SortedMap<String, Address> own = new TreeMap<>();
+        for (TestedSystem.Port port : spec.system().ports()) {
+            int number = FIRST_PORT + 10 * published.size() + own.size();
+            own.put(port.name(), new Address("127.0.0.1", number));
+        }
+        published.put(node, own);
     }
 
     static Simulation simulation() {

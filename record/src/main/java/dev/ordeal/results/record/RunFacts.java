@@ -136,11 +136,11 @@ public record RunFacts(
 
     /// The command that carries out the plan of a run of programs in virtual time with real processes; empty for other runs.
     public Optional<String> commandForProcesses() {
-        if (!cluster.equals("jvm") && !cluster.equals("virtual")) {
+        if (!List.of("jvm", "jvms", "virtual").contains(cluster)) {
             return Optional.empty();
         }
         String there = "--cluster process";
-        String replaced = command.replaceFirst("--cluster (one-jvm|jvm|virtual)", there);
+        String replaced = command.replaceFirst("--cluster (one-jvm|jvms?|virtual)", there);
         return Optional.of(replaced.equals(command) ? command + " " + there : replaced);
     }
 

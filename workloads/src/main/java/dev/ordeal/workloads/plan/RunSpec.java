@@ -68,7 +68,9 @@ public record RunSpec(
         /// Programs of any kind, each on a simulated machine, in virtual time.
         VIRTUAL,
         /// Nodes that are already running. The description of their system contains the commands that inject faults.
-        ATTACH;
+        ATTACH,
+        /// As [#VIRTUAL], with the addresses of [#JVM].
+        JVMS;
 
         public static Optional<ClusterKind> named(String name) {
             return Stream.of(values()).filter(kind -> kind.toString().equals(name)).findFirst();
@@ -76,7 +78,7 @@ public record RunSpec(
 
         /// Whether real programs run in virtual time. The tool's clients then run there, too, in a JVM of their own.
         public boolean isVirtual() {
-            return this == JVM || this == VIRTUAL;
+            return this == JVM || this == JVMS || this == VIRTUAL;
         }
 
         /// The time limit for a healed cluster to answer, and again for its nodes to agree. An election takes at most a second,

@@ -44,14 +44,15 @@ public final class LiveClusters {
             case NETNS -> NetnsCluster.create(spec, loop);
             case DOCKER -> DockerCluster.create(spec, loop);
             case JVM -> JvmCluster.create(spec, loop);
-            case VIRTUAL -> LinuxCluster.create(spec, loop);
+            case VIRTUAL -> LinuxCluster.create(spec, loop, LinuxCluster.Addresses.OWN);
+            case JVMS -> LinuxCluster.create(spec, loop, LinuxCluster.Addresses.LOOPBACK);
             case ATTACH -> AttachedCluster.create(spec, loop);
         };
     }
 
     /// The options of the JVM in which such a cluster runs in virtual time.
     static List<String> options(ClusterKind kind, ClusterSpec spec) {
-        return kind == ClusterKind.VIRTUAL ? LinuxCluster.options(spec) : JvmCluster.options(spec);
+        return kind == ClusterKind.JVM ? JvmCluster.options(spec) : LinuxCluster.options(spec);
     }
 
     static ClusterSpec spec(Scenario scenario, Path directory) {

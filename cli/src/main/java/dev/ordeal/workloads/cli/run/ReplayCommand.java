@@ -98,7 +98,7 @@ public final class ReplayCommand extends OrdealCommand {
             kind = Clusters.kind(cluster, ClusterKind.values());
         }
         String onCluster = cluster == null ? "" : " --cluster " + cluster;
-        if (debug != null && kind == ClusterKind.VIRTUAL) {
+        if (debug != null && kind.isVirtual()) {
             kind = ClusterKind.JVM;
             onCluster = " --cluster " + Clusters.ONE_JVM;
             if (recorded.spec().cluster() != ClusterKind.JVM) {

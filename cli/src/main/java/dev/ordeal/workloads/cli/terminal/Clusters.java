@@ -32,6 +32,6 @@ public final class Clusters extends Choices {
         }
         ClusterKind kind = ClusterKind.named(typed).orElseThrow();
         boolean asProcesses = kind == ClusterKind.JVM && LinuxCluster.whyNot().isEmpty();
-        return asProcesses ? ClusterKind.VIRTUAL : kind;
+        return asProcesses ? ClusterKind.JVMS : kind;
     }
 }
