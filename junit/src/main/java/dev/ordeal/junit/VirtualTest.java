@@ -117,7 +117,7 @@ final class VirtualTest {
         Runtime.getRuntime().halt(0);
     }
 
-    /// The schedule of a seed: the first further one that makes the test fail, or else the seed itself.
+    /// The schedule of a seed: its own, unless the test passes with that and fails with a further one.
     private static long schedule(Request request, Shared shared)
             throws InterruptedException, IOException {
         long seed = request.seed();
@@ -125,8 +125,9 @@ final class VirtualTest {
             return seed;
         }
         Request unseen = request.with(seed, request.folder() + "/warm", null);
-        for (int i = 0; i < FURTHER_SCHEDULES; i++) {
-            long schedule = FIRST_FURTHER_SCHEDULE + seed * FURTHER_SCHEDULES + i;
+        long further = FIRST_FURTHER_SCHEDULE + seed * FURTHER_SCHEDULES;
+        LongStream others = LongStream.range(further, further + FURTHER_SCHEDULES);
+        for (long schedule : LongStream.concat(LongStream.of(seed), others).toArray()) {
             VirtualTest trial = new VirtualTest(unseen, schedule, shared);
             if (trial.run().race() != null || trial.failure != null) {
                 return schedule;
