@@ -10,12 +10,7 @@ import java.nio.file.Path;
 /// Runs Java programs as nodes in the JVM of the simulation.
 final class JvmHost extends VirtualHost {
     JvmHost(ClusterSpec spec) {
-        super(spec);
-    }
-
-    @Override
-    void place(NodeId node) {
-        placeOnLoopback(node);
+        super(spec, LinuxCluster.Addresses.LOOPBACK);
     }
 
     @Override

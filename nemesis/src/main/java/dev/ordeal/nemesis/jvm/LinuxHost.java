@@ -11,25 +11,8 @@ import java.util.TreeMap;
 
 /// Runs programs of any kind as nodes, each on a simulated machine with an address, a disk and a clock of its own.
 final class LinuxHost extends VirtualHost {
-    private final LinuxCluster.Addresses addresses;
-
     LinuxHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
-        super(spec);
-        this.addresses = addresses;
-    }
-
-    /// Outside of a simulation nobody connects to the nodes.
-    @Override
-    void place(NodeId node) {
-        if (addresses == LinuxCluster.Addresses.LOOPBACK) {
-            placeOnLoopback(node);
-            return;
-        }
-        String ip =
-                ProgramWithStreams.isNeeded()
-                        ? simulation().world.net.host(node.name()).address.getHostAddress()
-                        : "127.0.0.1";
-        published.put(node, ports(ip));
+        super(spec, addresses);
     }
 
     /// A node finds its folder at the same path in every run.

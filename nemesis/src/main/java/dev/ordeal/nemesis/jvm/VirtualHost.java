@@ -40,18 +40,31 @@ abstract class VirtualHost extends PublishedHost<Program> {
     /// In the folder of all nodes. The report draws its diagram from it.
     private static final String MESSAGES = "messages.jsonl";
 
+    private final LinuxCluster.Addresses addresses;
     private Set<Link> cut = Set.of();
     private Map<Link, Long> late = Map.of();
     private Map<NodeId, Double> reset = Map.of();
     private boolean closed;
 
-    VirtualHost(ClusterSpec spec) {
+    VirtualHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
         super(spec);
+        this.addresses = addresses;
         spec.ids().forEach(this::place);
     }
 
     /// Gives a node its addresses: the same in every run, because the same seed must give the same run.
-    abstract void place(NodeId node);
+    private void place(NodeId node) {
+        if (addresses == LinuxCluster.Addresses.LOOPBACK) {
+            placeOnLoopback(node);
+            return;
+        }
+        // Outside of a simulation nobody connects to the nodes.
+        String ip =
+                ProgramWithStreams.isNeeded()
+                        ? simulation().world.net.host(node.name()).address.getHostAddress()
+                        : "127.0.0.1";
+        published.put(node, ports(ip));
+    }
 
     /// Starts the program of a node, whose files are written.
     abstract Program start(NodeId node, Launch launch, Path log);
@@ -85,7 +98,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
     }
 
     /// Gives a node ports of its own at 127.0.0.1, as it has among the processes of one machine.
-    final void placeOnLoopback(NodeId node) {
+    private void placeOnLoopback(NodeId node) {
         SortedMap<String, Address> own = new TreeMap<>();
         for (TestedSystem.Port port : spec.system().ports()) {
             int number = FIRST_PORT + 10 * published.size() + own.size();
