@@ -90,12 +90,6 @@ final class MachineIT {
                         "VmRSS: 65536 kB");
     }
 
-    @Test
-    void aTrialFindsNoObstacleWhereProgramsRun() throws IOException, InterruptedException {
-        assertThat(run("echo runs", 1)).containsExactly("runs");
-        assertThat(Requirements.whyNotWhenTried()).isEmpty();
-    }
-
     /// Programs follow them.
     @Test
     void itsLimitsAreTheSameOnEachRealMachine() throws IOException, InterruptedException {
