@@ -1,8 +1,10 @@
 // Starts a program on a simulated machine: in namespaces of its own, with all of the real file system read-only, and with a filter
 // that hands its system calls to a supervisor. It uses no library, so that it is small and runs on any Linux.
 //
-//   launch -h NAME -a ADDRESS -p NUMBER -b SOURCE TARGET … -r SOURCE TARGET … -d FOLDER -- PROGRAM ARGUMENTS
+//   launch -s NUMBER -e NUMBER -h NAME -a ADDRESS -p NUMBER -b SOURCE TARGET … -r SOURCE TARGET … -d FOLDER -- PROGRAM ARGUMENTS
 //
+//   -s  the process of the supervisor, which starts this one: when it ends, everything here does
+//   -e  the descriptor that becomes the standard output and error
 //   -h  the name of the machine
 //   -a  its network address, a number of 32 bits in decimal
 //   -p  the process number after which the next ones are given
@@ -245,7 +247,7 @@ static const short quiet[] = {
   __NR_access, __NR_mremap, __NR_mincore, __NR_madvise, __NR_getpid, __NR_getcwd, __NR_chdir, __NR_fchdir, __NR_readlink, __NR_umask,
   __NR_getrlimit, __NR_getuid, __NR_getgid, __NR_geteuid, __NR_getegid, __NR_getppid, __NR_getpgrp, __NR_getpgid, __NR_getsid,
   __NR_getgroups, __NR_getresuid, __NR_getresgid, __NR_sigaltstack, __NR_arch_prctl, __NR_gettid, __NR_set_robust_list, __NR_fadvise64,
-  __NR_readlinkat, __NR_faccessat, __NR_prlimit64, __NR_rseq, __NR_faccessat2, __NR_membarrier, __NR_capget, __NR_getpriority,
+  __NR_readlinkat, __NR_faccessat, __NR_prlimit64, __NR_faccessat2, __NR_membarrier, __NR_capget, __NR_getpriority,
   __NR_sched_getparam, __NR_sched_getscheduler, __NR_sched_get_priority_max, __NR_sched_get_priority_min, __NR_mlock, __NR_munlock,
   __NR_mlock2, __NR_get_mempolicy, __NR_mbind, __NR_pkey_alloc, __NR_pkey_free, __NR_pkey_mprotect, __NR_fgetxattr, __NR_getxattr,
   __NR_lgetxattr, __NR_listxattr, __NR_flistxattr, __NR_llistxattr, __NR_uname,
@@ -292,6 +294,33 @@ static void limits(void) {
   limit(7 /* RLIMIT_NOFILE */, 1024, 4096);
 }
 
+// Nothing of the supervisor's surroundings is inherited: descriptors, signals that it ignores or blocks, its mask for new files.
+static void begin_afresh(long output) {
+  call(__NR_dup2, output, 1);
+  call(__NR_dup2, output, 2);
+  call(__NR_dup2, call(__NR_open, "/dev/null", 0, 0), 0);
+  call(__NR_close_range, 3, ~0U, 0);
+  uint64_t usual_action[4] = {0}, no_signals = 0;
+  for (int signal = 1; signal <= 64; signal++) call(__NR_rt_sigaction, signal, usual_action, 0, 8);
+  call(__NR_rt_sigprocmask, 2 /* SIG_SETMASK */, &no_signals, 0, 8);
+  call(__NR_umask, 022);
+}
+
+static const uint64_t child_signal = 1 << (17 /* SIGCHLD */ - 1);
+
+// Waits for the first process of the machine, and ends it with the supervisor. The signal at a parent's end comes whenever the thread
+// ends that Linux takes for the parent, so it is only a reason to look.
+static int await_machine(long first, long supervisor) {
+  call(__NR_rt_sigprocmask, 0 /* SIG_BLOCK */, &child_signal, 0, sizeof child_signal);
+  call(__NR_prctl, 1 /* PR_SET_PDEATHSIG */, 17, 0, 0, 0);
+  int status = 0;
+  while (call(__NR_wait4, first, &status, 1 /* WNOHANG */, 0) != first) {
+    if (call(__NR_getppid, 0) != supervisor) call(__NR_kill, first, 9);
+    call(__NR_rt_sigtimedwait, &child_signal, 0, 0, sizeof child_signal);
+  }
+  return exit_code(status);
+}
+
 static void run(char **program, char **environment) {
   char candidate[4096];
   if (program[0][0] == '/' || program[0][0] == '.') {
@@ -321,11 +350,14 @@ static int start(int count, char **arguments) {
   char **environment = arguments + count + 1;
   const char *host = "node", *folder = "/", *last_process = 0;
   uint32_t address = 0;
+  long supervisor = 0, output = 2;
   static struct bind binds[MOUNTS];
   int bound = 0, at = 1;
   for (; at < count && arguments[at][0] == '-' && arguments[at][1] != '-'; at += 2) {
     char *value = arguments[at + 1];
     switch (arguments[at][1]) {
+      case 's': supervisor = number(value); break;
+      case 'e': output = number(value); break;
       case 'h': host = value; break;
       case 'a': address = (uint32_t)number(value); break;
       case 'p': last_process = value; break;
@@ -348,8 +380,7 @@ static int start(int count, char **arguments) {
     call(__NR_personality, personality | 0x0040000);
     call(__NR_execve, "/proc/self/exe", arguments, environment);
   }
-  call(__NR_close_range, 3, ~0U, 0);
-  call(__NR_prctl, 1 /* PR_SET_PDEATHSIG */, 9, 0, 0, 0);
+  begin_afresh(output);
 
   long own = CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWIPC | CLONE_NEWUTS | CLONE_NEWNET;
   long user = call(__NR_geteuid, 0), group = call(__NR_getegid, 0);
@@ -360,11 +391,8 @@ static int start(int count, char **arguments) {
     first = fork_with(own | CLONE_NEWUSER);
   }
   must(first, "make namespaces");
-  if (first > 0) {
-    while (call(__NR_wait4, first, &status, 0, 0) < 0) {}
-    return exit_code(status);
-  }
-  call(__NR_prctl, 1, 9, 0, 0, 0);
+  if (first > 0) return await_machine(first, supervisor);
+  call(__NR_prctl, 1 /* PR_SET_PDEATHSIG */, 9, 0, 0, 0);
   if (mapped) {
     char line[64];
     put("/proc/self/setgroups", "deny");

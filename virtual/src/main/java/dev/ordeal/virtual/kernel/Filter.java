@@ -1,7 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 
 /// The filter that hands the system calls of a program to this supervisor, and takes the answers.
 final class Filter {
@@ -43,14 +42,15 @@ final class Filter {
     /// Takes over the calls of the program that a launcher starts.
     ///
     /// @throws IOException if there is none; the message says why, and what to do
-    static Filter of(Process launcher) throws IOException {
-        int handle = Linux.process((int) launcher.pid());
+    static Filter of(Launcher launcher) throws IOException {
+        int handle = Linux.process(launcher.id);
         try {
             int refusals = 0;
             while (launcher.isAlive()) {
                 int copy = Linux.copy(handle, LAUNCHERS_FILTER);
                 if (copy == NOT_PERMITTED && ++refusals == MOST_REFUSALS) {
-                    launcher.destroyForcibly();
+                    launcher.kill();
+                    String unused = launcher.awaitEnd();
                     throw new IOException(
                             "this machine lets no process look into its children: allow it with sudo sysctl kernel.yama.ptrace_scope=1, or in a container with --cap-add SYS_PTRACE");
                 }
@@ -60,9 +60,7 @@ final class Filter {
                 Linux.close(copy);
                 Linux.sleep(100_000);
             }
-            byte[] why = launcher.getErrorStream().readAllBytes();
-            String failure = new String(why, StandardCharsets.UTF_8).strip();
-            throw new IOException(Requirements.explained(failure));
+            throw new IOException(Requirements.explained(launcher.awaitEnd()));
         } finally {
             Linux.close(handle);
         }

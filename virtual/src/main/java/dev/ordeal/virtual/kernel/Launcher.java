@@ -3,49 +3,41 @@ package dev.ordeal.virtual.kernel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 
-/// Starts the small program that makes a simulated machine around another one (`launch.c`).
+/// A process of the small program that makes a simulated machine around another one (`launch.c`). It ends with this JVM.
 ///
-/// Linux ends it with the thread that started it. So one thread starts all of them, and lives as long as this JVM: whatever happens to
-/// the supervisor, nothing is left.
+/// It is no [Process]: the JDK waits for those in a real thread, which shares a lock with whoever asks about them. A simulated thread
+/// that met this lock would wait in virtual time, and the same seed would give another run.
 final class Launcher {
-    private static final long LONGEST_WAIT_NANOS = 10_000_000;
+    private static final int LONGEST_FAILURE = 4096;
+    private static final int DO_NOT_WAIT = 1;
+    private static final int SET_FLAGS = 2;
 
-    /// Without a lock: a simulated thread that waited for it would do so in virtual time, for as long as the machine likes.
-    private static final Queue<Runnable> TASKS = new ConcurrentLinkedQueue<>();
-
-    private static final Thread THREAD = new Thread(Launcher::work, "starts programs");
-
-    static {
-        THREAD.setDaemon(true);
-        THREAD.start();
-    }
-
-    private static void work() {
-        while (true) {
-            Runnable task = TASKS.poll();
-            if (task == null) {
-                LockSupport.parkNanos(LONGEST_WAIT_NANOS);
-            } else {
-                task.run();
-            }
-        }
-    }
+    private static final Scratch STATUS = new Scratch(8);
+    private static final Scratch COMMAND = new Scratch(1 << 20);
+    private static final Scratch VARIABLES = new Scratch(1 << 20);
 
     /// The program in memory, as a path that can be started.
     private static final String PROGRAM = Linux.program(resource("launch-x86_64"));
 
-    private Launcher() {}
+    /// Its number, as the supervisor sees it.
+    final int id;
 
-    /// To be called outside of a simulation, where threads are real.
+    /// The pipe into which it writes what fails.
+    private final int output;
+
+    private int exitCode = -1;
+
+    private Launcher(int id, int output) {
+        this.id = id;
+        this.output = output;
+    }
+
+    /// To be called outside of a simulation, where files are real.
     static void begins() {}
 
     static byte[] resource(String name) {
@@ -59,33 +51,56 @@ final class Launcher {
         }
     }
 
-    static Process start(List<String> arguments, Map<String, String> environment)
+    static Launcher start(List<String> arguments, Map<String, String> environment)
             throws IOException {
-        List<String> command = new java.util.ArrayList<>(List.of(PROGRAM));
+        int[] pipe = Linux.pair(false);
+        long unused = Linux.call(SystemCall.FCNTL, pipe[1], SET_FLAGS, 0); // It is inherited.
+        List<String> command = new ArrayList<>();
+        command.addAll(List.of(PROGRAM, "-s", "" + Linux.ownNumber(), "-e", "" + pipe[1]));
         command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")));
-        builder.environment().clear();
-        builder.environment().putAll(environment);
-        FutureTask<Process> start = new FutureTask<>(builder::start);
-        // A task says that it is done a moment before it has its result. Whoever asks for that
-        // then lets other threads go on, which would make another run of the same seed.
-        AtomicBoolean hasResult = new AtomicBoolean();
-        TASKS.add(() -> {
-            start.run();
-            hasResult.set(true);
-        });
-        LockSupport.unpark(THREAD);
-        while (!hasResult.get()) {
-            Linux.sleep(50_000); // The simulation stands still meanwhile.
+        List<String> variables = new ArrayList<>();
+        environment.forEach((name, value) -> variables.add(name + "=" + value));
+        int id = Linux.spawn(PROGRAM, COMMAND.texts(command), VARIABLES.texts(variables));
+        Linux.close(pipe[1]);
+        if (id < 0) {
+            Linux.close(pipe[0]);
+            throw new IOException("cannot start a process: error " + -id);
         }
-        try {
-            return start.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+        return new Launcher(id, pipe[0]);
+    }
+
+    boolean isAlive() {
+        if (exitCode < 0
+                && Linux.call(SystemCall.WAIT4, id, STATUS.address, DO_NOT_WAIT, 0) == id) {
+            int signal = STATUS.getInt(0) & 0x7f;
+            exitCode = signal == 0 ? STATUS.getInt(0) >> 8 & 0xff : 128 + signal;
         }
+        return exitCode < 0;
+    }
+
+    /// As a shell says it; -1 before its [end][#awaitEnd].
+    int exitCode() {
+        return exitCode;
+    }
+
+    void kill() {
+        if (isAlive()) {
+            long unused = Linux.call(SystemCall.KILL, id, SignalState.KILL, 0);
+        }
+    }
+
+    /// Waits for its end, which follows that of the machine's last process.
+    ///
+    /// @return what it has said about a failure
+    String awaitEnd() {
+        for (int waits = 0; isAlive(); waits++) {
+            Linux.sleep(50_000);
+            if (waits == 20_000) {
+                kill();
+            }
+        }
+        byte[] said = Linux.read(output, -1, Math.min(Linux.available(output), LONGEST_FAILURE));
+        Linux.close(output);
+        return new String(said, StandardCharsets.UTF_8).strip();
     }
 }

@@ -23,13 +23,15 @@ final class Linux {
 
     private static final Scratch ERROR;
     private static final MethodHandle CALL;
+    private static final MethodHandle SPAWN;
 
     static {
         try {
             PATH = new Scratch(8 << 10);
             SMALL = new Scratch(64 << 10);
             ERROR = new Scratch(8);
-            CALL = systemCall();
+            CALL = function("syscall");
+            SPAWN = function("posix_spawn");
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this JVM makes no system calls", e);
         }
@@ -37,9 +39,9 @@ final class Linux {
 
     private Linux() {}
 
-    /// The function `syscall` of the C library, with seven numbers. By reflection, because this module also compiles with a JDK 21, which
+    /// A function of the C library, with up to seven numbers. By reflection, because this module also compiles with a JDK 21, which
     /// has these classes only as a preview.
-    private static MethodHandle systemCall() throws ReflectiveOperationException {
+    private static MethodHandle function(String name) throws ReflectiveOperationException {
         Class<?> linker = Class.forName("java.lang.foreign.Linker");
         Class<?> option = Class.forName("java.lang.foreign.Linker$Option");
         Class<?> layout = Class.forName("java.lang.foreign.MemoryLayout");
@@ -62,7 +64,7 @@ final class Linux {
         Object library = linker.getMethod("defaultLookup").invoke(here);
         Method find =
                 Class.forName("java.lang.foreign.SymbolLookup").getMethod("find", String.class);
-        Object function = ((Optional<?>) find.invoke(library, "syscall")).orElseThrow();
+        Object function = ((Optional<?>) find.invoke(library, name)).orElseThrow();
         Object type =
                 descriptor
                         .getMethod("of", layout, numbers.getClass())
@@ -204,6 +206,23 @@ final class Linux {
 
     static int ownNumber() {
         return (int) call(SystemCall.GETPID, 0, 0, 0);
+    }
+
+    /// Starts a program, which inherits all descriptors that do not close then.
+    ///
+    /// @param command the address of a list of [texts][Scratch#texts], as is the environment
+    /// @return the number of its process, or an error
+    static int spawn(String program, long command, long environment) {
+        long number = SMALL.address;
+        try {
+            long error =
+                    (long)
+                            SPAWN.invokeExact(
+                                    number, path(program), 0L, 0L, command, environment, 0L);
+            return (int) error == 0 ? SMALL.getInt(0) : -(int) error;
+        } catch (Throwable impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 
     // Descriptors

@@ -48,7 +48,7 @@ public final class LinuxProgram extends Node {
     private final Console errors;
     final SignalCalls signals;
     final FileCalls files;
-    private final Process launched;
+    private final Launcher launched;
     private final Filter filter;
     private final Processes processes = new Processes(this);
     private final Turns turns;
@@ -221,12 +221,7 @@ public final class LinuxProgram extends Node {
         over = true;
         output.ends();
         errors.ends();
-        for (int waits = 0; launched.isAlive(); waits++) {
-            Linux.sleep(50_000);
-            if (waits == 20_000) {
-                launched.destroyForcibly();
-            }
-        }
+        String unused = launched.awaitEnd();
         filter.close();
         if (!isDead()) {
             world.crash(this);
@@ -268,7 +263,7 @@ public final class LinuxProgram extends Node {
 
     /// As a shell says it: 128 and the number of the signal, if one ended the program.
     public int exitCode() {
-        return launched.isAlive() ? -1 : launched.exitValue();
+        return launched.exitCode();
     }
 
     // Descriptors

@@ -3,6 +3,7 @@ package dev.ordeal.virtual.kernel;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /// Memory outside of the heap, which system calls read and write.
 final class Scratch {
@@ -67,6 +68,23 @@ final class Scratch {
             throw new IllegalArgumentException("this path is too long: " + text);
         }
         bytes.put(0, encoded).put(encoded.length, (byte) 0);
+        return address;
+    }
+
+    /// Writes a list of texts as C has it: their addresses, a zero, and then the texts.
+    ///
+    /// @return its address
+    long texts(List<String> texts) {
+        int next = Long.BYTES * (texts.size() + 1);
+        for (int i = 0; i < texts.size(); i++) {
+            byte[] encoded = (texts.get(i) + '\0').getBytes(StandardCharsets.UTF_8);
+            if (next + encoded.length > size()) {
+                throw new IllegalArgumentException("this is too long: " + texts.getFirst() + " …");
+            }
+            bytes.putLong(Long.BYTES * i, address + next).put(next, encoded);
+            next += encoded.length;
+        }
+        bytes.putLong(Long.BYTES * texts.size(), 0);
         return address;
     }
 }

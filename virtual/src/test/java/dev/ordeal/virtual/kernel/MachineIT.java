@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -88,6 +89,24 @@ final class MachineIT {
                         "2",
                         "0 0 0 0 0 0 0 0 0 16384",
                         "VmRSS: 65536 kB");
+    }
+
+    @Test
+    void itInheritsNoSignalsOfTheRealMachine() throws IOException, InterruptedException {
+        assertThat(run("grep -E 'Sig(Blk|Ign)' /proc/self/status | cut -f2; umask", 1))
+                .containsExactly("0000000000000000", "0000000000000000", "0022");
+    }
+
+    @Test
+    void aProgramOutlivesTheThreadThatStartedIt() throws Exception {
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        var start =
+                new FutureTask<>(
+                        () -> machines.start("one", List.of("/bin/sh", "-c", "sleep 1; exit 7")));
+        Thread.ofPlatform().start(start).join();
+        machines.run(start.get());
+
+        assertThat(start.get().exitCode()).isEqualTo(7);
     }
 
     /// Programs follow them.
