@@ -110,7 +110,7 @@ public final class SystemOrdeal {
 
     /// Sets the kind of cluster, as `ordeal run --cluster` takes it; by default `process`. Virtual time needs [Ordeal#nodes].
     public SystemOrdeal cluster(String kind) {
-        if (kind.equals("jvm")) {
+        if (kind.equals("jvm") || kind.equals("one-jvm")) {
             throw new IllegalArgumentException(
                     "a test runs nodes in virtual time with ordeal.nodes(…), not with cluster(\"jvm\")");
         }

@@ -50,7 +50,7 @@ public record RealBug(
 
     /// @param pace see [BySeed]
     RealBug bySeed(long seed, String faults, Duration time, String pace) {
-        BySeed run = new BySeed(red.inVirtualTime("jvm", faults, time), seed, pace);
+        BySeed run = new BySeed(red.inVirtualTime("one-jvm", faults, time), seed, pace);
         return new RealBug(id, what, kind, thread, red, green, run);
     }
 

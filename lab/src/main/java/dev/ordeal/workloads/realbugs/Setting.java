@@ -69,7 +69,7 @@ public record Setting(
 
     /// The same settings in virtual time, with faults of usual length.
     ///
-    /// @param virtual the kind of cluster: `virtual` or `jvm`
+    /// @param virtual the kind of cluster: `virtual` or `one-jvm`
     Setting inVirtualTime(String virtual, String otherFaults, Duration load) {
         return new Setting(system, workload, otherFaults, virtual, nodes, load, 1, rate);
     }

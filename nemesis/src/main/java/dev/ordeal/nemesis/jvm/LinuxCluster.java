@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.cluster.OptionalLibraries;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.virtual.kernel.Requirements;
 import java.util.List;
+import java.util.Optional;
 
 /// A cluster of any programs, each on a simulated machine, in virtual time. Whoever starts it runs in the same
 /// [simulation][dev.ordeal.virtual.agent.Simulation]; elsewhere it only tells which faults it can inject.
@@ -24,6 +25,17 @@ public final class LinuxCluster {
     public static LiveCluster create(ClusterSpec spec, Scheduler scheduler, Addresses addresses) {
         OptionalLibraries.VIRTUAL_TIME.require();
         return new LiveCluster(spec, scheduler, new LinuxHost(spec, addresses));
+    }
+
+    /// Why this machine cannot run such a cluster, and what to do; empty if it can.
+    public static Optional<String> whyNot() {
+        OptionalLibraries.VIRTUAL_TIME.require();
+        return Trial.WHY_NOT;
+    }
+
+    /// It starts a process, so it is made once, and only if somebody asks.
+    private static final class Trial {
+        static final Optional<String> WHY_NOT = Requirements.whyNotWhenTried();
     }
 
     /// The options with which the JVM of the simulation must start.

@@ -140,7 +140,7 @@ public record RunFacts(
             return Optional.empty();
         }
         String there = "--cluster process";
-        String replaced = command.replaceFirst("--cluster (jvms?|virtual)", there);
+        String replaced = command.replaceFirst("--cluster (one-jvm|jvms?|virtual)", there);
         return Optional.of(replaced.equals(command) ? command + " " + there : replaced);
     }
 

@@ -1,8 +1,11 @@
 package dev.ordeal.virtual.kernel;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /// What a machine must have so that programs can run on simulated ones. It needs no root, no container and no compiler.
@@ -32,6 +35,23 @@ public final class Requirements {
             return Optional.of("virtual time needs Linux 5.19 or newer, and this is " + version);
         }
         return Optional.empty();
+    }
+
+    /// The same, but a machine is really made: only that shows what a container or a security module forbids.
+    public static Optional<String> whyNotWhenTried() {
+        return whyNot().or(Requirements::failure);
+    }
+
+    private static Optional<String> failure() {
+        try {
+            Launcher launcher = Launcher.start(List.of("--", "/bin/sh"), Map.of());
+            Filter.of(launcher).close();
+            launcher.kill();
+            String unused = launcher.awaitEnd();
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
     }
 
     /// Adds to a failure of the launcher what a user can do about it.

@@ -109,6 +109,12 @@ final class MachineIT {
         assertThat(start.get().exitCode()).isEqualTo(7);
     }
 
+    @Test
+    void aTrialFindsNoObstacleWhereProgramsRun() throws IOException, InterruptedException {
+        assertThat(run("echo runs", 1)).containsExactly("runs");
+        assertThat(Requirements.whyNotWhenTried()).isEmpty();
+    }
+
     /// Programs follow them.
     @Test
     void itsLimitsAreTheSameOnEachRealMachine() throws IOException, InterruptedException {

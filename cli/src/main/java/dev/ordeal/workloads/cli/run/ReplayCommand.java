@@ -56,7 +56,7 @@ public final class ReplayCommand extends OrdealCommand {
 
     private static final String ANOTHER_RUN =
             "For a debugger, all nodes are Java programs in one JVM. The plan stays, but the history is"
-                    + " another one. To debug the very run that you read, find it with --cluster jvm.";
+                    + " another one. To debug the very run that you read, find it with --cluster one-jvm.";
 
     @Parameters(
             paramLabel = "PLAN|RUN",
@@ -75,7 +75,7 @@ public final class ReplayCommand extends OrdealCommand {
             paramLabel = "PORT",
             description =
                     "Wait for a debugger at this port of this machine before the first node starts."
-                            + " For Java programs in virtual time (--cluster jvm): time stands still"
+                            + " For Java programs in virtual time (--cluster one-jvm): time stands still"
                             + " while you look, and the run is the same.")
     private @Nullable Integer debug;
 
@@ -100,7 +100,7 @@ public final class ReplayCommand extends OrdealCommand {
         String onCluster = cluster == null ? "" : " --cluster " + cluster;
         if (debug != null && kind.isVirtual()) {
             kind = ClusterKind.JVM;
-            onCluster = " --cluster " + kind;
+            onCluster = " --cluster " + Clusters.ONE_JVM;
             if (recorded.spec().cluster() != ClusterKind.JVM) {
                 record.messages().println(ANOTHER_RUN);
             }
@@ -110,7 +110,7 @@ public final class ReplayCommand extends OrdealCommand {
         if (debug != null) {
             WrongArgument.when(
                     kind != ClusterKind.JVM,
-                    "--debug is for Java programs in virtual time: add --cluster jvm"
+                    "--debug is for Java programs in virtual time: add --cluster one-jvm"
                             + " (docs/reference/debugging.md has other programs)");
             WrongArgument.when(debug < 1 || debug > 65_535, "--debug must be a port, such as 5005");
             record.debuggedAt(debug, at == null ? 0 : nanos(at));

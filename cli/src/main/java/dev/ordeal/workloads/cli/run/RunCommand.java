@@ -234,8 +234,9 @@ public final class RunCommand extends OrdealCommand {
                 "auto: in one of these, the one that can inject the most of these faults on this machine.",
                 "sim: simulated, in virtual time. The same seed gives the same run, byte for byte.",
                 "virtual: any programs as they are, each on a simulated machine, in virtual time; as repeatable (Linux).",
-                "jvm: as Java programs, all in one JVM and in virtual time; as repeatable. Faster, but it only imitates processes.",
-                "jvms: as virtual, but all nodes listen at 127.0.0.1, as in jvm."
+                "one-jvm: as Java programs, all in one JVM and in virtual time; as repeatable. Faster, but it only imitates processes.",
+                "jvms: as virtual, but all nodes listen at 127.0.0.1, as in one-jvm.",
+                "jvm: jvms where this machine allows it, and otherwise one-jvm."
             })
     private String cluster = RunDefaults.CLUSTER.toString();
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs `--cluster jvm` as docs/reference/virtual-time.md does.
+/// Runs `--cluster one-jvm` as docs/reference/virtual-time.md does.
 @Timeout(600)
 final class JvmRunIT {
     private final StringWriter out = new StringWriter();
@@ -50,7 +50,7 @@ final class JvmRunIT {
                                 "--system",
                                 folder.resolve("store/ordeal.yaml").toString(),
                                 "--cluster",
-                                "jvm",
+                                "one-jvm",
                                 "--results",
                                 folder.resolve("results").toString()));
         words.addAll(List.of(flags));

@@ -77,7 +77,7 @@ final class VirtualRunIT {
 
     /// One JVM for all nodes could not start the child process.
     @Test
-    void nodesOfTheClusterJvmsAreRealProcesses() throws IOException {
+    void nodesOfTheClusterJvmAreRealProcesses() throws IOException {
         Path store = folder.resolve("store");
         assertThat(ordeal("init", "--client", "java", "--example", store.toString())).isZero();
         Path server = store.resolve("Server.java");
@@ -86,7 +86,7 @@ final class VirtualRunIT {
         Files.writeString(
                 server, Files.readString(server).replaceFirst("void main\\(.*\\{", child));
 
-        int exitCode = runOn("jvms", "--time", "1s", "--seed", "1");
+        int exitCode = runOn("jvm", "--time", "1s", "--seed", "1");
 
         assertThat(exitCode).as("%s%s", out, err).isZero();
         assertThat(folder.resolve("results/latest/nodes/n1/node.log"))
