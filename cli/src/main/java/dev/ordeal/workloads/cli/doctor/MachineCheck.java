@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.FakeTime;
 import dev.ordeal.nemesis.cluster.FreePorts;
+import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.nemesis.netns.NetnsCluster;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -65,6 +66,7 @@ public final class MachineCheck {
         check("signals", unix, "processes " + can);
         docker();
         namespaces();
+        virtualTime();
         place("libfaketime", FakeTime.library());
         for (TestedSystem system : Systems.all()) {
             Optional<String> why = system.whyNotInstalled();
@@ -144,6 +146,13 @@ public final class MachineCheck {
         String remedy = installed ? start : "install a Docker engine";
         String without = "--cluster docker, compose files, tests with containers";
         check("Docker", met, met ? "engine " + version : missing, remedy, without);
+    }
+
+    private void virtualTime() {
+        Optional<String> why = LinuxCluster.whyNot();
+        String[] parts = why.orElse("programs run on simulated machines").split(": (?!error)", 2);
+        String remedy = parts.length < 2 ? "use --cluster jvm for Java, or process" : parts[1];
+        check("virtual time", why.isEmpty(), parts[0], remedy, "--cluster virtual");
     }
 
     private void namespaces() {

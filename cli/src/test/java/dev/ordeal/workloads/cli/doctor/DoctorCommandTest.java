@@ -69,6 +69,7 @@ final class DoctorCommandTest {
                         "ports",
                         "Docker",
                         "namespaces",
+                        "virtual time",
                         "libfaketime",
                         "system etcd",
                         "python3")) {
