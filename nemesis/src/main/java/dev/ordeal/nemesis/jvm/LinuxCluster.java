@@ -18,7 +18,7 @@ public final class LinuxCluster {
     public enum Addresses {
         /// At their machine's address and the usual ports, as in production.
         OWN,
-        /// At 127.0.0.1, each at other ports. Programs for `--cluster jvm` may know no other host.
+        /// At 127.0.0.1, each at other ports. Programs for `--cluster one-jvm` may know no other host.
         LOOPBACK
     }
 

@@ -30,6 +30,11 @@ final class LinuxHost extends VirtualHost {
         // Not in the folder of the nodes, where everything belongs to the record.
         Path beside = spec.directory().resolveSibling("machines").resolve(node.name());
         Machine machine = new Machine(node.name(), directory(node), view(node), beside);
+        for (NodeId other : published.keySet()) {
+            if (!other.equals(node)) {
+                machine.shows(directory(other), view(other));
+            }
+        }
         LinuxNode started = new LinuxNode(log);
         try {
             List<String> command = RealJvm.command(launch, machine, spec.seed());

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -60,6 +61,7 @@ final class Machine {
     private final Path folder;
     private final Path view;
     private final Path beside;
+    private final SortedMap<Path, Path> neighbours = new TreeMap<>();
 
     /// @param folder where its programs may write
     /// @param view where they find that folder
@@ -69,6 +71,11 @@ final class Machine {
         this.folder = folder;
         this.view = view;
         this.beside = beside;
+    }
+
+    /// Lets its programs read the folder of another node, as processes of one machine can.
+    void shows(Path folder, Path view) {
+        neighbours.put(view, folder);
     }
 
     /// Does something with real files, while the simulation stands still.
@@ -111,7 +118,8 @@ final class Machine {
                     prepare(world);
                     return visible(command, environment, directory);
                 });
-        LinuxProgram.Folders folders = new LinuxProgram.Folders(folder, view, beside, visible);
+        LinuxProgram.Folders folders =
+                new LinuxProgram.Folders(folder, view, beside, visible, neighbours);
         try {
             return LinuxProgram.start(
                     world,
@@ -135,6 +143,9 @@ final class Machine {
     /// The folders and files that each machine has of its own. What was in them stays when a node starts again.
     private void prepare(World world) throws IOException {
         Files.createDirectories(folder);
+        for (Path each : neighbours.values()) {
+            Files.createDirectories(each);
+        }
         for (String each : List.of("tmp", "shm")) {
             Files.createDirectories(beside.resolve(each));
         }

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -32,7 +33,13 @@ public final class LinuxProgram extends Node {
     /// @param view where the program finds that folder: the same path in each run
     /// @param machine a folder for what its machine keeps beside that, such as `/tmp`
     /// @param visible what it needs of folders that the machine has its own of, such as its program below `/tmp`
-    public record Folders(Path own, Path view, Path machine, List<Path> visible) {}
+    /// @param neighbours the folders of other nodes, by where it finds them; it can only read them
+    public record Folders(
+            Path own,
+            Path view,
+            Path machine,
+            List<Path> visible,
+            SortedMap<Path, Path> neighbours) {}
 
     /// Who takes what a program prints, line by line.
     public record Printed(Consumer<String> output, Consumer<String> errors) {}

@@ -3,6 +3,7 @@ package dev.ordeal.virtual.kernel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /// Where the supervisor finds what a program has at a path. The machine has folders of its own for temporary files, and shows the rest of
@@ -22,12 +23,14 @@ final class Paths {
     private final Path view;
     private final Path machine;
     private final List<Path> visible;
+    private final SortedMap<Path, Path> neighbours;
 
     Paths(LinuxProgram.Folders folders) {
         folder = folders.own();
         view = folders.view();
         machine = folders.machine();
         visible = folders.visible();
+        neighbours = folders.neighbours();
     }
 
     /// The folders that the machine shows, as the launcher takes them.
@@ -45,6 +48,8 @@ final class Paths {
         for (Path each : visible) {
             binds.addAll(List.of("-r", each.toString(), each.toString()));
         }
+        neighbours.forEach(
+                (shown, real) -> binds.addAll(List.of("-r", real.toString(), shown.toString())));
         binds.addAll(List.of("-b", folder.toString(), view.toString()));
         return binds;
     }

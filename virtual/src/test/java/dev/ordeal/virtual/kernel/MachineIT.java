@@ -134,6 +134,18 @@ final class MachineIT {
     }
 
     @Test
+    void itReadsTheFolderOfANeighbourAndCannotChangeIt() throws IOException, InterruptedException {
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        machines.run(machines.start("one", List.of("/bin/sh", "-c", "echo kept > data")));
+        machines.neighbours.put(Path.of("/tmp/one"), machines.own("one"));
+        String script = "cat ../one/data; rm -f ../one/data 2>/dev/null || echo refused";
+        machines.run(machines.start("two", List.of("/bin/sh", "-c", script)));
+
+        assertThat(machines.printed).containsExactly("kept", "refused");
+        assertThat(machines.own("one").resolve("data")).hasContent("kept");
+    }
+
+    @Test
     void aKilledProgramLeavesNothing() throws IOException, InterruptedException {
         SimulatedMachines machines = new SimulatedMachines(folder, 1);
         LinuxProgram program =

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Runs programs on simulated machines, and keeps what they print.
 final class SimulatedMachines {
@@ -18,6 +20,7 @@ final class SimulatedMachines {
 
     final World world;
     final List<String> printed = new ArrayList<>();
+    final SortedMap<Path, Path> neighbours = new TreeMap<>();
     private final Path folder;
 
     SimulatedMachines(Path folder, long seed) {
@@ -54,7 +57,8 @@ final class SimulatedMachines {
                                 command,
                                 ENVIRONMENT,
                                 view,
-                                new LinuxProgram.Folders(own(machine), view, beside, classes)),
+                                new LinuxProgram.Folders(
+                                        own(machine), view, beside, classes, neighbours)),
                         new LinuxProgram.Printed(printed::add, printed::add));
         program.endInput();
         return program;
