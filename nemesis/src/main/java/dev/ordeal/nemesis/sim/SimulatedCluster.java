@@ -280,10 +280,13 @@ public final class SimulatedCluster implements Cluster {
     }
 
     private List<NodeStatus> leadersNow() {
-        return nodes.values().stream()
-                .filter(Machine::leads)
-                .flatMap(node -> node.status().stream())
-                .toList();
+        List<NodeStatus> leaders = new ArrayList<>(1);
+        for (Machine node : nodes.values()) {
+            if (node.leads()) {
+                node.status().ifPresent(leaders::add);
+            }
+        }
+        return leaders;
     }
 
     /// The nodes as their administrator sees them. Questions take no time.

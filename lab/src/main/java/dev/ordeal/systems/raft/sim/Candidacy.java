@@ -19,7 +19,6 @@ import dev.ordeal.node.raft.Raft;
 import dev.ordeal.node.raft.Role;
 import dev.ordeal.node.raft.Settings;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +75,7 @@ final class Candidacy {
     }
 
     /// Observes a step of the core, before its effects are carried out.
-    void stepped(Event event, List<Effect> effects) {
+    void stepped(Event event, Effect[] effects) {
         if (event instanceof Event.Tick(int passed)) {
             sinceLeader += passed;
             waited += passed;

@@ -102,6 +102,13 @@ final class CoreInvariants {
     /// The decoded entries of configurations. Several nodes store each one, and every new process reads them again.
     private final Map<Bytes, Membership> read = new HashMap<>();
 
+    private record ReceivedVote(dev.ordeal.node.raft.NodeId from, long term) {
+        @Override
+        public String toString() {
+            return from + " in term " + term;
+        }
+    }
+
     /// A read round, and when the leader first sent it.
     private record Asked(long round, long nanos) {}
 
@@ -124,7 +131,7 @@ final class CoreInvariants {
         private long lastIndex;
 
         /// The votes that it has received since it last became a candidate.
-        private final List<String> received = new ArrayList<>();
+        private final List<ReceivedVote> received = new ArrayList<>();
 
         /// The last term that it led.
         private long leads = -1;
@@ -280,7 +287,7 @@ final class CoreInvariants {
     }
 
     /// Observes a step of a core, before its effects are carried out.
-    void stepped(Life life, Event event, List<Effect> effects) {
+    void stepped(Life life, Event event, Effect[] effects) {
         NodeId node = life.node;
         Raft core = life.core;
         if (event instanceof Event.Receive(var from, var message) && message.term() > core.term()) {
@@ -291,7 +298,7 @@ final class CoreInvariants {
             requestIds.forEach(id -> life.reads.put(id, before));
         }
         if (event instanceof Event.Receive(var from, Vote(long term, boolean granted)) && granted) {
-            life.received.add("%s in term %s".formatted(from, term));
+            life.received.add(new ReceivedVote(from, term));
         }
         if (event instanceof Event.Tick(int passed)) {
             life.ticksSinceAnswer += passed;

@@ -28,8 +28,8 @@ import dev.ordeal.node.raft.Raft;
 import dev.ordeal.node.raft.Role;
 import dev.ordeal.node.raft.Settings;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Checks that a core does what it must do in time. A core that does not is safe, but its clients wait, or its log grows without
@@ -116,7 +116,7 @@ final class Duties {
     }
 
     /// Observes a step of the core, before its effects are carried out.
-    void stepped(Event event, List<Effect> effects) {
+    void stepped(Event event, Effect... effects) {
         boolean leads = core.role() == Role.LEADER;
         if (leads && led != core.term()) {
             led = core.term();
@@ -398,14 +398,14 @@ final class Duties {
     }
 
     /// Thesis §3.10: a leader asks the next one to start an election as soon as that server has the whole log.
-    private void handsOver(Event event, List<Effect> effects) {
+    private void handsOver(Event event, Effect[] effects) {
         if (event
                         instanceof
                         Event.Receive(var from, AppendAccepted(long term, long match, long round))
                 && term == led
                 && match == core.log().lastIndex()
                 && transfers.containsValue(from)
-                && effects.stream()
+                && Stream.of(effects)
                         .noneMatch(effect ->
                                 effect instanceof Send(var to, var message)
                                         && message instanceof TimeoutNow)) {

@@ -22,7 +22,7 @@ import java.util.Set;
 
 /// Checks that a server stands, asks, wins and follows when it must. [Candidacy] checks that it does not stand without a reason.
 /// Otherwise nobody leads, although a majority could elect somebody.
-final class Elections implements StepRule {
+final class Elections {
     private final Server server;
 
     /// Its ticks since anything that resets its election timer.
@@ -39,8 +39,7 @@ final class Elections implements StepRule {
         this.heardCommit = server.found.needed();
     }
 
-    @Override
-    public void stepped(Event event, List<Effect> effects) {
+    void stepped(Event event, Effect[] effects) {
         boolean hears = false;
         if (event instanceof Receive(var from, var message)) {
             if (server.heardTerm == server.core.term()) {
@@ -91,7 +90,7 @@ final class Elections implements StepRule {
     }
 
     /// §5.2: a server that gives its vote waits for the winner. One that refuses it does not, or nobody stands who could win.
-    private static boolean votes(Message message, List<Effect> effects) {
+    private static boolean votes(Message message, Effect[] effects) {
         if (message instanceof RequestVote) {
             for (Effect effect : effects) {
                 if (effect instanceof Send(var to, Vote answer) && answer.granted()) {
@@ -157,7 +156,7 @@ final class Elections implements StepRule {
     }
 
     /// §5.2: a candidate asks all other servers, and says where its log ends (§5.4.1).
-    private void asks(Event event, List<Effect> effects) {
+    private void asks(Event event, Effect[] effects) {
         var core = server.core;
         boolean stands = core.role() == Role.CANDIDATE && core.term() > server.term;
         boolean prepares =
@@ -198,7 +197,7 @@ final class Elections implements StepRule {
         }
     }
 
-    private static boolean hasAsked(List<Effect> effects) {
+    private static boolean hasAsked(Effect[] effects) {
         for (Effect effect : effects) {
             if (effect instanceof Send(var to, var message) && message instanceof RequestPreVote) {
                 return true;
@@ -225,9 +224,7 @@ final class Elections implements StepRule {
         if (hears || server.role == Role.LEADER || server.leads()) {
             idle = 0;
         } else if (event instanceof Tick(int passed)) {
-            boolean mayStand =
-                    Ruler.isVoter(core.members(), server.self)
-                            && core.log().lastIndex() >= heardCommit;
+            boolean mayStand = server.isVoter() && core.log().lastIndex() >= heardCommit;
             idle = mayStand ? idle + passed : 0;
             if (idle > server.settings.electionTicksMax() + Server.LATE) {
                 server.broken(

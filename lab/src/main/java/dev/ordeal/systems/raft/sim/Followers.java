@@ -18,7 +18,7 @@ import java.util.Map;
 
 /// What a leader has heard from the others in its term, counted again for the rules about leaders. What a server answered before it was
 /// removed and added again does not count, because it may have lost its disk since.
-final class Followers implements StepRule {
+final class Followers {
     /// No server has answered this round.
     private static final long NEVER = -1;
 
@@ -62,8 +62,7 @@ final class Followers implements StepRule {
     }
 
     /// Call it before the rules that ask this object.
-    @Override
-    public void stepped(Event event, List<Effect> effects) {
+    void stepped(Event event, Effect[] effects) {
         hasNews = false;
         if (event instanceof Event.Tick(int passed)) {
             ticks += passed;
@@ -122,7 +121,7 @@ final class Followers implements StepRule {
         return true;
     }
 
-    private void sent(List<Effect> effects) {
+    private void sent(Effect[] effects) {
         if (!server.core.members().equals(server.members)) {
             for (NodeId member : server.core.members().addresses().keySet()) {
                 if (!server.members.addresses().containsKey(member)) {

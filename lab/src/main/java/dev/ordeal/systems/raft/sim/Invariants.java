@@ -570,9 +570,8 @@ final class Invariants {
         private @Nullable Candidacy candidacy;
         private Persisted found = Persisted.NOTHING;
         private @Nullable Explanation explanation;
-        private @Nullable Server server;
         private @Nullable TimeOfLog time;
-        private StepRule[] rules = {};
+        private @Nullable StepRules rules;
         private final Journal journal;
 
         Watched(NodeId node, Journal journal) {
@@ -613,40 +612,26 @@ final class Invariants {
                                     found.needed(),
                                     preVotes);
                 }
-                candidacy.stepped(event, effects);
-                cores.stepped(life, event, effects);
-                duties.stepped(event, effects);
-                if (server == null) {
-                    server = new Server(Invariants.this, settings, node, core, found);
-                    rules = rules(server);
+                Effect[] inOrder = effects.toArray(new Effect[effects.size()]);
+                candidacy.stepped(event, inOrder);
+                cores.stepped(life, event, inOrder);
+                duties.stepped(event, inOrder);
+                if (rules == null) {
+                    rules = rules(new Server(Invariants.this, settings, node, core, found));
                 }
-                server.begins(event);
-                for (StepRule rule : rules) {
-                    rule.stepped(event, effects);
-                }
-                server.stepped();
+                rules.stepped(event, inOrder);
             }
             journal.stepped(core, event, effects);
         }
 
-        private StepRule[] rules(Server of) {
-            Followers followers = new Followers(of);
+        private StepRules rules(Server server) {
             time =
                     new TimeOfLog(
-                            of,
+                            server,
                             limits,
                             entry -> reading.apply(entry.payload()),
                             clocks.getOrDefault(node, clock));
-            return new StepRule[] {
-                followers,
-                new Elections(of),
-                new Voting(of),
-                new Replies(of),
-                new Reports(of),
-                new Leading(of, followers),
-                new Reading(of, followers, clock),
-                time
-            };
+            return new StepRules(server, time, clock);
         }
 
         @Override

@@ -14,14 +14,14 @@ import dev.ordeal.node.raft.Message.InstallSnapshot;
 import dev.ordeal.node.raft.NodeId;
 import dev.ordeal.node.raft.Role;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Checks what a leader must do at once: announce itself, send new entries in messages that are as large as they may be, commit what a
 /// majority stores, make voters of learners that have the log, tell removed servers, and lead on as long as a majority answers.
 /// [CoreInvariants] and [Duties] have the other halves.
-final class Leading implements StepRule {
+final class Leading {
     /// So many heartbeats of a leader take more time than a message and its answer ever do.
     private static final int MANY_HEARTBEATS = 40;
 
@@ -49,8 +49,7 @@ final class Leading implements StepRule {
         this.followers = followers;
     }
 
-    @Override
-    public void stepped(Event event, List<Effect> effects) {
+    void stepped(Event event, Effect[] effects) {
         if (server.leadsOn()) {
             goesOn(event, effects);
         } else if (server.leads()) {
@@ -63,7 +62,7 @@ final class Leading implements StepRule {
         }
     }
 
-    private void goesOn(Event event, List<Effect> effects) {
+    private void goesOn(Event event, Effect[] effects) {
         follows();
         for (Effect effect : effects) {
             if (effect instanceof Send(var to, AppendEntries append)) {
@@ -94,10 +93,10 @@ final class Leading implements StepRule {
 
     /// §5.2, §8: a new leader tells all others at once that it leads, with a first entry of its own. Without that entry, nothing of earlier
     /// terms is committed.
-    private void announcesItself(List<Effect> effects) {
+    private void announcesItself(Effect[] effects) {
         var core = server.core;
         boolean appends =
-                effects.stream()
+                Stream.of(effects)
                         .anyMatch(effect ->
                                 effect instanceof StoreEntries store
                                         && !store.entries().isEmpty()
@@ -111,7 +110,7 @@ final class Leading implements StepRule {
         }
         for (NodeId voter : core.members().voters()) {
             if (!voter.equals(server.self)
-                    && effects.stream()
+                    && Stream.of(effects)
                             .noneMatch(effect ->
                                     effect instanceof Send(var to, AppendEntries append)
                                             && to.equals(voter))) {
@@ -161,7 +160,7 @@ final class Leading implements StepRule {
     }
 
     /// Thesis §10.2.1: a follower that has confirmed everything gets new entries at once, and not with the next heartbeat.
-    private void sendsAtOnce(List<Effect> effects) {
+    private void sendsAtOnce(Effect[] effects) {
         if (server.core.log().lastIndex() == server.lastIndex) {
             return;
         }
@@ -178,7 +177,7 @@ final class Leading implements StepRule {
         }
     }
 
-    private static boolean sendsEntries(List<Effect> effects, NodeId voter) {
+    private static boolean sendsEntries(Effect[] effects, NodeId voter) {
         for (Effect effect : effects) {
             if (effect instanceof Send(var to, AppendEntries append)
                     && !append.entries().isEmpty()
@@ -190,7 +189,7 @@ final class Leading implements StepRule {
     }
 
     /// Thesis §10.2.2: a message takes as many entries as fit. [Duties] checks that it takes no more.
-    private void fills(NodeId to, AppendEntries append, List<Effect> effects) {
+    private void fills(NodeId to, AppendEntries append, Effect[] effects) {
         long end = append.previous().index() + append.entries().size();
         if (end == server.core.log().lastIndex() || end == server.lastIndex) {
             return;
@@ -201,7 +200,7 @@ final class Leading implements StepRule {
         }
         // One step may append twice.
         if (bytes < server.settings.messageBytes()
-                && effects.stream()
+                && Stream.of(effects)
                         .noneMatch(effect ->
                                 effect instanceof StoreEntries store
                                         && store.afterIndex() + store.entries().size() == end)) {

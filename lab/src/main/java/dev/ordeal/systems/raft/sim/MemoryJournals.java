@@ -206,8 +206,8 @@ final class MemoryJournals implements Journals {
         @Override
         public void stepped(Raft core, Event event, List<Effect> effects) {
             boolean isAnsweredAtOnce = event instanceof Event.Read && core.members().size() > 1;
-            for (Effect effect : effects) {
-                switch (effect) {
+            for (int i = 0; i < effects.size(); i++) {
+                switch (effects.get(i)) {
                     case Effect.ReadReady ready when isAnsweredAtOnce -> saw(Happening.LEASED);
                     case Effect.RoleChanged(var role, long term, var leader) -> {
                         if (role == Role.CANDIDATE) {

@@ -9,12 +9,11 @@ import dev.ordeal.node.raft.Message.TimeoutNow;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
 /// Checks that a leader serves reads as soon as it may. [CoreInvariants] checks that it does not do so earlier.
-final class Reading implements StepRule {
+final class Reading {
     private static final long UNASKED = -1;
 
     private final Server server;
@@ -45,8 +44,7 @@ final class Reading implements StepRule {
         this.clock = clock;
     }
 
-    @Override
-    public void stepped(Event event, List<Effect> effects) {
+    void stepped(Event event, Effect[] effects) {
         if (!server.leads()) {
             open.clear();
             rounds.clear();

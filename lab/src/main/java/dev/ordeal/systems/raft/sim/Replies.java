@@ -14,20 +14,18 @@ import dev.ordeal.node.raft.Message.InstallSnapshot;
 import dev.ordeal.node.raft.Message.PreVote;
 import dev.ordeal.node.raft.Message.SnapshotReceived;
 import dev.ordeal.node.raft.Message.Vote;
-import java.util.List;
 
 /// Checks how a server answers the others: once, in its term, and with what its log says. A leader that gets no answer, or a refusal
 /// without a reason, sends the same again.
-final class Replies implements StepRule {
+final class Replies {
     private final Server server;
 
     Replies(Server server) {
         this.server = server;
     }
 
-    @Override
-    public void stepped(Event event, List<Effect> effects) {
-        if (effects.isEmpty() && event instanceof Event.Tick) {
+    void stepped(Event event, Effect[] effects) {
+        if (effects.length == 0 && event instanceof Event.Tick) {
             return;
         }
         long term = server.core.term();

@@ -15,13 +15,12 @@ import dev.ordeal.node.raft.Event.Receive;
 import dev.ordeal.node.raft.Event.SnapshotTaken;
 import dev.ordeal.node.raft.Message.AppendEntries;
 import dev.ordeal.node.raft.NodeId;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Checks that what changes in a core leaves it: that its driver stores, applies, reports and deletes everything, and writes nothing to
 /// the disk for nothing. The rules ask when something happens, not only when the core says so.
-final class Reports implements StepRule {
+final class Reports {
     private final Server server;
 
     /// Whether it has stored what it needs, and its log has not changed since.
@@ -32,8 +31,7 @@ final class Reports implements StepRule {
         this.waits = server.found.needed() > 0;
     }
 
-    @Override
-    public void stepped(Event event, List<Effect> effects) {
+    void stepped(Event event, Effect[] effects) {
         var core = server.core;
         RoleChanged role = null;
         SaveVote vote = null;

@@ -37,6 +37,11 @@ final class Server {
     long commit;
     Membership members;
 
+    /// The members of which it is known whether the server is a voter.
+    private Membership looked = Membership.NONE;
+
+    private boolean isVoter;
+
     Server(Invariants invariants, Settings settings, NodeId node, Raft core, Persisted found) {
         this.invariants = invariants;
         this.settings = settings;
@@ -88,5 +93,13 @@ final class Server {
 
     void broken(String rule, String sentence) {
         invariants.broken(rule, sentence, node);
+    }
+
+    boolean isVoter() {
+        if (!core.members().equals(looked)) {
+            isVoter = Ruler.isVoter(core.members(), self);
+        }
+        looked = core.members();
+        return isVoter;
     }
 }

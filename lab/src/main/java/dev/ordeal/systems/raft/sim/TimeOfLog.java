@@ -7,14 +7,13 @@ import dev.ordeal.node.raft.Effect;
 import dev.ordeal.node.raft.Effect.StoreEntries;
 import dev.ordeal.node.raft.Entry;
 import dev.ordeal.node.raft.Event;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /// Checks the time that a leader writes into commands. It goes on from the last time in the log by the leader's own clock, as soon as the
 /// leader has applied its first own entry; before that there is none. If it leaps, sessions in use end, and if it stands, idle ones never
 /// do. Only a client that comes back at the right time would notice.
-final class TimeOfLog implements StepRule {
+final class TimeOfLog {
     private static final long NANOS = 1_000_000;
 
     /// The parts of a millisecond that two roundings lose.
@@ -55,8 +54,7 @@ final class TimeOfLog implements StepRule {
         beganNanos = clock.getAsLong();
     }
 
-    @Override
-    public void stepped(Event event, List<Effect> effects) {
+    void stepped(Event event, Effect[] effects) {
         if (!(event instanceof Event.Propose) || !server.leads()) {
             return;
         }

@@ -15,13 +15,12 @@ import dev.ordeal.node.raft.Message.Vote;
 import dev.ordeal.node.raft.NodeId;
 import dev.ordeal.node.raft.Position;
 import dev.ordeal.node.raft.Role;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Checks that a server refuses votes and pre-votes only for a reason, and grants pre-votes only to servers that could win. Other rules
 /// check that it grants votes only if it may. A server that refuses too much is safe, but elections fail that should succeed, and with
 /// one that grants too much, elections begin that nobody wins.
-final class Voting implements StepRule {
+final class Voting {
     private final Server server;
 
     /// Its ticks since it last heard from the leader of its term or voted, or since its start: it does not know what it answered before.
@@ -35,11 +34,10 @@ final class Voting implements StepRule {
         this.vote = server.found.vote();
     }
 
-    @Override
-    public void stepped(Event event, List<Effect> effects) {
+    void stepped(Event event, Effect[] effects) {
         if (event instanceof Event.Tick(int passed)) {
             sinceLeader += passed;
-            if (effects.isEmpty()) {
+            if (effects.length == 0) {
                 return;
             }
         }

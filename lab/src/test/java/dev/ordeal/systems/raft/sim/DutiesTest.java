@@ -65,7 +65,7 @@ final class DutiesTest {
 
     private List<Effect> step(Event event) {
         List<Effect> effects = core.step(event, 0);
-        duties.stepped(event, effects.stream().filter(isLost.negate()).toList());
+        duties.stepped(event, effects.stream().filter(isLost.negate()).toArray(Effect[]::new));
         return effects;
     }
 
@@ -165,7 +165,7 @@ final class DutiesTest {
                                 && !append.entries().isEmpty();
         for (int i = 0; i < 45 * SETTINGS.heartbeatTicks(); i++) {
             tick(1);
-            duties.stepped(new Event.Receive(N3, new Message.AppendAccepted(1, 0, 0)), List.of());
+            duties.stepped(new Event.Receive(N3, new Message.AppendAccepted(1, 0, 0)));
         }
         assertBroken("a leader sends what a member lacks");
     }
@@ -188,7 +188,7 @@ final class DutiesTest {
                         1, Position.START, List.of(core.log().entry(1)), 0, round + 1);
         duties.stepped(
                 new Event.Receive(N3, new Message.AppendRefused(1, 1, 0, 1, round)),
-                List.of(new Effect.Send(N3, again)));
+                new Effect.Send(N3, again));
     }
 
     @Test
@@ -297,7 +297,7 @@ final class DutiesTest {
         lead();
         sendSnapshot(5);
         sendSnapshot(5);
-        duties.stepped(new Event.Receive(N3, new Message.AppendAccepted(1, 5, 0)), List.of());
+        duties.stepped(new Event.Receive(N3, new Message.AppendAccepted(1, 5, 0)));
         sendSnapshot(8);
         assertThat(breaches.any()).isFalse();
         sendSnapshot(9);
@@ -313,7 +313,7 @@ final class DutiesTest {
             assertThat(breaches.any()).isFalse();
             duties.stepped(
                     new Event.Receive(N3, new Message.SnapshotReceived(1, last, 9, have, 0)),
-                    List.of(new Effect.Send(N3, chunk)));
+                    new Effect.Send(N3, chunk));
         }
         assertBroken("a snapshot goes on where the receiver is");
     }
@@ -322,7 +322,7 @@ final class DutiesTest {
         var chunk =
                 new Message.InstallSnapshot(
                         1, new Position(index, 1), core.members(), 0, Bytes.EMPTY, false, 0);
-        duties.stepped(new Event.Tick(), List.of(new Effect.Send(N3, chunk)));
+        duties.stepped(new Event.Tick(), new Effect.Send(N3, chunk));
     }
 
     @Test
@@ -331,7 +331,7 @@ final class DutiesTest {
         step(new Event.TransferLeadership(7, N3));
         propose(1);
         assertThat(breaches.any()).isFalse();
-        duties.stepped(new Event.Tick(), List.of(new Effect.Accepted(8, 2, 1)));
+        duties.stepped(new Event.Tick(), new Effect.Accepted(8, 2, 1));
         assertBroken("a leader that hands over accepts no commands");
     }
 
@@ -356,7 +356,7 @@ final class DutiesTest {
     @Test
     void changesDoNotWaitForNothing() {
         lead();
-        duties.stepped(new Event.ChangeMembership(7, new Change.Remove(N3)), List.of());
+        duties.stepped(new Event.ChangeMembership(7, new Change.Remove(N3)));
         tick(1);
         assertBroken("a leader begins changes when it can");
     }
@@ -365,7 +365,7 @@ final class DutiesTest {
     void aConfirmedTransferHasHappened() {
         lead();
         step(new Event.TransferLeadership(7, N3));
-        duties.stepped(new Event.Tick(), List.of(new Effect.TransferEnded(7, true)));
+        duties.stepped(new Event.Tick(), new Effect.TransferEnded(7, true));
         assertBroken("what is confirmed to an operator is done");
     }
 
@@ -375,7 +375,7 @@ final class DutiesTest {
         step(new Event.ChangeMembership(7, new Change.Remove(N3)));
         assertThat(breaches.any()).isFalse();
         step(new Event.ChangeMembership(8, new Change.Remove(N2)));
-        duties.stepped(new Event.Tick(), List.of(new Effect.MembershipChanged(8, core.members())));
+        duties.stepped(new Event.Tick(), new Effect.MembershipChanged(8, core.members()));
         assertBroken("what is confirmed to an operator is done");
     }
 
@@ -383,8 +383,8 @@ final class DutiesTest {
     void whatIsDoneIsConfirmed() {
         lead();
         answer(step(new Event.ChangeMembership(7, new Change.Remove(N3))));
-        duties.stepped(new Event.ChangeMembership(8, new Change.Remove(N3)), List.of());
-        duties.stepped(new Event.Tick(), List.of(new Effect.MembershipUnknown(8)));
+        duties.stepped(new Event.ChangeMembership(8, new Change.Remove(N3)));
+        duties.stepped(new Event.Tick(), new Effect.MembershipUnknown(8));
         assertBroken("what is done is confirmed to an operator");
     }
 
@@ -418,21 +418,21 @@ final class DutiesTest {
     @Test
     void aLeaderHandsOverOnlyWhenItIsAsked() {
         lead();
-        duties.stepped(new Event.Tick(), List.of(new Effect.Send(N3, new Message.TimeoutNow(1))));
+        duties.stepped(new Event.Tick(), new Effect.Send(N3, new Message.TimeoutNow(1)));
         assertBroken("a leader hands over when it is asked");
     }
 
     @Test
     void aLeaderThatIsAskedToHandOverDoesNotRefuse() {
         lead();
-        duties.stepped(new Event.TransferLeadership(7, N3), List.of(new Effect.Refused(7, N1)));
+        duties.stepped(new Event.TransferLeadership(7, N3), new Effect.Refused(7, N1));
         assertBroken("a leader hands over when it is asked");
     }
 
     @Test
     void aLeaderRefusesNoReads() {
         lead();
-        duties.stepped(new Event.Read(List.of(7L)), List.of(new Effect.Refused(7, N1)));
+        duties.stepped(new Event.Read(List.of(7L)), new Effect.Refused(7, N1));
         assertBroken("a leader accepts reads");
     }
 }
