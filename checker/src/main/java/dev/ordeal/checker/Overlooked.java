@@ -29,7 +29,6 @@ final class Overlooked {
 
     /// The sentences to add to the verdict; empty if there is nothing to warn about.
     static List<String> in(History history, Model<?> model) {
-        int reads = 0;
         int silent = 0;
         int answered = 0;
         for (int i = 0; i < history.size(); i++) {
@@ -37,9 +36,8 @@ final class Overlooked {
                 continue;
             }
             int result = history.resultId(i);
-            if (model.readOnly(Call.of(history, i))) {
-                reads++;
-                silent += result == Values.NONE ? 1 : 0;
+            if (result == Values.NONE && isRead(history, model, i)) {
+                silent++;
             }
             if (model.accesses().get(history.f(i)) == Access.WRITE
                     && result != Values.NONE
@@ -50,6 +48,10 @@ final class Overlooked {
         }
         List<String> sentences = new ArrayList<>();
         if (silent > 0) {
+            long reads =
+                    IntStream.range(0, history.size())
+                            .filter(i -> isRead(history, model, i))
+                            .count();
             String who = silent == reads ? "none" : String.valueOf(silent);
             String what = silent == reads ? "says" : silent == 1 ? "does not say" : "do not say";
             sentences.add(
@@ -66,5 +68,9 @@ final class Overlooked {
                     "answers came with versions, which the model ignores: revision-register and etcd judge them");
         }
         return sentences;
+    }
+
+    private static boolean isRead(History history, Model<?> model, int i) {
+        return history.outcome(i) == Outcome.OK && model.readOnly(Call.of(history, i));
     }
 }

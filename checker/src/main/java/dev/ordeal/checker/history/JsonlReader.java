@@ -25,7 +25,11 @@ final class JsonlReader {
     private final HistoryLines lines;
     private final FileClock clock;
     private final HistoryBuilder.Columns columns;
+
+    /// Of the lists and maps that are being read, one inside the other.
     private int[] elements = new int[16];
+
+    private int elementCount;
 
     private JsonlReader(JsonParser json, HistoryLines lines, FileClock clock) {
         this.json = json;
@@ -202,21 +206,40 @@ final class JsonlReader {
         return switch (json.currentToken()) {
             case VALUE_STRING -> text(columns.values);
             case START_ARRAY -> list();
+            case START_OBJECT -> map();
             default -> columns.values.of(JsonObjects.value(json));
         };
     }
 
     private int list() throws IOException {
-        int count = 0;
+        int first = elementCount;
         while (json.nextToken() != JsonToken.END_ARRAY) {
-            // A nested list would overwrite the buffer, so it is read in the slow way.
-            boolean nested = json.hasToken(JsonToken.START_ARRAY);
-            int element = nested ? columns.values.of(JsonObjects.value(json)) : value();
-            if (count == elements.length) {
-                elements = Arrays.copyOf(elements, count * 2);
-            }
-            elements[count++] = element;
+            add(value());
         }
-        return columns.values.ofList(elements, count);
+        int[] list = takeFrom(first);
+        return columns.values.ofList(list, list.length);
+    }
+
+    private int map() throws IOException {
+        int first = elementCount;
+        while (json.nextToken() == JsonToken.FIELD_NAME) {
+            add(columns.values.ofText(json.currentName()));
+            json.nextToken();
+            add(value());
+        }
+        return columns.values.ofMap(takeFrom(first));
+    }
+
+    private void add(int element) {
+        if (elementCount == elements.length) {
+            elements = Arrays.copyOf(elements, 2 * elementCount);
+        }
+        elements[elementCount++] = element;
+    }
+
+    private int[] takeFrom(int first) {
+        int[] taken = Arrays.copyOfRange(elements, first, elementCount);
+        elementCount = first;
+        return taken;
     }
 }

@@ -215,7 +215,10 @@ final class Spellings {
 
     /// The number that a text looks like.
     private int number(int text) {
-        return values.of(new BigDecimal(String.valueOf(values.get(text))));
+        String digits = String.valueOf(values.get(text));
+        return digits.contains(".")
+                ? values.of(new BigDecimal(digits))
+                : values.ofLong(Long.parseLong(digits));
     }
 
     private int other(int value, int spelled) {

@@ -97,11 +97,16 @@ final class Steps {
         }
         int[] parts = new int[values.listSize(value)];
         boolean step = list && isStep(value);
+        boolean differs = false;
         for (int i = 0; i < parts.length; i++) {
             int part = values.element(value, i);
             boolean name = list ? step && i < 2 : i % 2 == 0;
             int own = list ? step ? values.element(value, 1) : key : values.element(value, i & ~1);
             parts[i] = name ? part : replaced(part, own, other);
+            differs |= parts[i] != part;
+        }
+        if (!differs) {
+            return value;
         }
         return list ? values.ofList(parts, parts.length) : values.ofMap(parts);
     }

@@ -5,6 +5,8 @@ import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.AbstractMap;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -177,19 +179,24 @@ public final class Values {
         return ofMap(numbers);
     }
 
-    /// The number of the map of the values with these numbers: a key, its value, the next key, …
+    /// The number of the map of the values with these numbers: a key, its value, the next key, … Of equal keys the last one counts.
     int ofMap(int[] entries) {
+        long[] places = new long[entries.length / 2];
+        for (int i = 0; i < places.length; i++) {
+            places[i] = ((long) entries[2 * i] << 32) | (2L * i);
+        }
+        Arrays.sort(places);
         int[] numbers = new int[entries.length];
-        long[] pairs = new long[entries.length / 2];
-        for (int i = 0; i < pairs.length; i++) {
-            pairs[i] = ((long) entries[2 * i] << 32) | entries[2 * i + 1];
+        int count = 0;
+        for (long each : places) {
+            int place = (int) each;
+            if (count > 0 && numbers[count - 2] == entries[place]) {
+                count -= 2;
+            }
+            numbers[count++] = entries[place];
+            numbers[count++] = entries[place + 1];
         }
-        Arrays.sort(pairs);
-        for (int j = 0; j < pairs.length; j++) {
-            numbers[2 * j] = (int) (pairs[j] >>> 32);
-            numbers[2 * j + 1] = (int) pairs[j];
-        }
-        return ofNumbers(TAG_MAP, numbers, numbers.length);
+        return ofNumbers(TAG_MAP, numbers, count);
     }
 
     /// The value with this number; its lists and maps are immutable.
@@ -209,7 +216,6 @@ public final class Values {
 
     private @Nullable Object decoded(int number, @Nullable Object absent) {
         int at = offsets[number];
-        int end = offsets[number + 1];
         return switch (bytes[at]) {
             case TAG_ABSENT -> absent;
             case TAG_LONG -> (Long) (long) LONGS.get(bytes, at + 1);
@@ -225,15 +231,25 @@ public final class Values {
             case TAG_DOUBLE -> (Double) Double.longBitsToDouble((long) LONGS.get(bytes, at + 1));
             case TAG_NUMBER -> new BigDecimal(text(number));
             case TAG_LIST -> list(number, absent);
-            case TAG_MAP -> {
-                Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
-                for (int i = at + 1; i < end; i += 8) {
-                    map.put(get((int) INTS.get(bytes, i)), get((int) INTS.get(bytes, i + 4)));
-                }
-                yield Collections.unmodifiableMap(map);
-            }
+            case TAG_MAP -> map(number);
             default -> throw new IllegalStateException("value " + number + " has tag " + bytes[at]);
         };
+    }
+
+    private Map<@Nullable Object, @Nullable Object> map(int number) {
+        int size = listSize(number) / 2;
+        List<Map.Entry<@Nullable Object, @Nullable Object>> entries = new ArrayList<>(size);
+        for (int place = 0; place < 2 * size; place += 2) {
+            entries.add(
+                    new AbstractMap.SimpleImmutableEntry<>(
+                            get(element(number, place)), get(element(number, place + 1))));
+        }
+        if (size <= SmallMap.MOST_ENTRIES) {
+            return new SmallMap(Collections.unmodifiableList(entries));
+        }
+        Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
+        entries.forEach(entry -> map.put(entry.getKey(), entry.getValue()));
+        return Collections.unmodifiableMap(map);
     }
 
     private List<@Nullable Object> list(int number, @Nullable Object absent) {

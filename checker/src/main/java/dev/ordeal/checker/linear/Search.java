@@ -80,6 +80,10 @@ final class Search<S> {
 
     private final boolean asksForLast;
 
+    /// Whether a candidate is asked only at its turn whether it fits. With many kinds, the states after those that never get one would
+    /// take most of the memory.
+    private final boolean asksLate;
+
     /// The kinds of operation that are not [blind][Transitions#blind], by the last level at which one returns, in descending
     /// order: the complement of that level, and the kind.
     private final long[] dependent;
@@ -230,6 +234,7 @@ final class Search<S> {
         candidates = new int[slots + optionals];
         waiting = new int[slots];
         ahead = ValuesAhead.of(part, model, transitions, budget);
+        asksLate = ahead != null || transitions.kinds() > MAX_KINDS;
         deferred = new Deferred(budget);
         memo = new Memo(doneWords, usedWords, budget);
         stamp = new int[transitions.kinds()];
@@ -560,9 +565,7 @@ final class Search<S> {
             lostLevel = Math.max(lostLevel, level[robbed]);
             return;
         }
-        // With the values ahead, the first candidate mostly succeeds. The states after the others
-        // would take most of the memory, so they are asked only at their turn whether they fit.
-        if ((ahead == null || level[i] == NEVER) && !isUseful(i)) {
+        if ((!asksLate || level[i] == NEVER) && !isUseful(i)) {
             return;
         }
         if (stamp[kind[i]] == stampNow) {
@@ -624,9 +627,14 @@ final class Search<S> {
 
     /// Whether the operation that must return now fits after this one.
     private boolean helps(int i, int due) {
-        return ahead != null
-                ? ahead.helps(i, due)
-                : transitions.next(transitions.next(state, kind[i]), kind[due]) != Transitions.NONE;
+        if (ahead != null) {
+            return ahead.helps(i, due);
+        }
+        if (asksLate && transitions.next(state, kind[due]) != Transitions.NONE) {
+            return false; // It needs no help.
+        }
+        int next = transitions.next(state, kind[i]);
+        return next != Transitions.NONE && transitions.next(next, kind[due]) != Transitions.NONE;
     }
 
     /// The operations on the path to a configuration, and one more (-1: none). The search remains there.

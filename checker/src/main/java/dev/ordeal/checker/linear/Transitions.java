@@ -1,8 +1,6 @@
 package dev.ordeal.checker.linear;
 
 import dev.ordeal.checker.bounds.Budget;
-import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.model.Access;
 import dev.ordeal.checker.model.Call;
 import dev.ordeal.checker.model.Model;
@@ -10,7 +8,6 @@ import dev.ordeal.checker.model.SharedState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,21 +24,16 @@ final class Transitions<S> {
     /// In the table: impossible in the state, and in all later states.
     private static final int NEVER_FITS = -1;
 
-    private static final int BYTES_A_STATE = 100;
-    private static final int BYTES_A_KIND = 250;
+    private static final int BYTES_A_STATE = 50;
     private static final int FEW_KINDS = 64;
 
     /// With many kinds, an entry is needed only while its operations are open. A table of all would be the largest and slowest part.
-    private static final int MOST_ASKED = 1 << 16;
-
-    private record Kind(int f, int key, int argument, int result, Outcome outcome) {}
+    private static final int MOST_ASKED = 1 << 13;
 
     private final Model<S> model;
     private final Budget budget;
-    private final int[] kindOf;
-    private final List<Call> calls = new ArrayList<>();
-    private final List<Boolean> readOnly = new ArrayList<>();
-    private final Map<S, Integer> numbers = new HashMap<>();
+    private final CallKinds calls;
+    private final Numbering numbers;
     private final List<S> states = new ArrayList<>();
 
     /// With few kinds, by state, then by kind: the next state plus two, 1 for impossible, [#NEVER_FITS], 0 for unknown.
@@ -58,55 +50,32 @@ final class Transitions<S> {
         this.budget = budget;
         asked = new LongIntMap(budget);
         rescues = new LongIntMap(budget);
-        History history = part.history();
-        Map<Kind, Integer> kinds = new HashMap<>();
-        budget.take(4L * part.size());
-        kindOf = new int[part.size()];
-        for (int i = 0; i < part.size(); i++) {
-            budget.step();
-            int operation = part.operation(i);
-            Kind kind =
-                    new Kind(
-                            history.fId(operation),
-                            model.byKey() ? 0 : history.keyId(operation),
-                            history.argumentId(operation),
-                            history.resultId(operation),
-                            history.outcome(operation));
-            Integer known = kinds.get(kind);
-            if (known == null) {
-                known = calls.size();
-                budget.take(BYTES_A_KIND);
-                kinds.put(kind, known);
-                Call call = Call.of(history, operation);
-                calls.add(call);
-                readOnly.add(model.readOnly(call));
-            }
-            kindOf[i] = known;
-        }
-        fewKinds = calls.size() <= FEW_KINDS;
+        numbers = new Numbering(budget);
+        calls = new CallKinds(part, model.byKey(), budget);
+        fewKinds = calls.count() <= FEW_KINDS;
         number(model.initial());
     }
 
     /// The kind of call of an operation, for its place in the part.
     int kind(int i) {
-        return kindOf[i];
+        return calls.of(i);
     }
 
     int kinds() {
-        return calls.size();
+        return calls.count();
     }
 
     Call call(int kind) {
-        return calls.get(kind);
+        return calls.call(kind);
     }
 
     boolean readOnly(int kind) {
-        return readOnly.get(kind);
+        return model.readOnly(calls.call(kind));
     }
 
     /// [Model#readOnlyFrom].
     boolean readOnlyFrom(int state, int kind) {
-        return model.readOnlyFrom(states.get(state), calls.get(kind));
+        return model.readOnlyFrom(states.get(state), calls.call(kind));
     }
 
     S state(int number) {
@@ -134,17 +103,17 @@ final class Transitions<S> {
 
     /// [Model#accesses].
     @Nullable Access access(int kind) {
-        return model.accesses().get(calls.get(kind).f());
+        return model.accesses().get(calls.f(kind));
     }
 
     /// [Model#blind].
     boolean blind(int kind) {
-        return model.blind(calls.get(kind));
+        return model.blind(calls.call(kind));
     }
 
     /// [Model#leadsTo], computed every time.
     boolean leadsTo(int state, int kind) {
-        return model.leadsTo(states.get(state), calls.get(kind));
+        return model.leadsTo(states.get(state), calls.call(kind));
     }
 
     /// [Model#rescues], computed once.
@@ -152,7 +121,7 @@ final class Transitions<S> {
         long pair = ((long) kind << 32) | goal;
         int known = rescues.get(pair);
         if (known == 0) {
-            known = model.rescues(calls.get(kind), calls.get(goal)) ? 1 : 2;
+            known = model.rescues(calls.call(kind), calls.call(goal)) ? 1 : 2;
             rescues.put(pair, known);
         }
         return known == 1;
@@ -160,14 +129,15 @@ final class Transitions<S> {
 
     private int ask(int state, int kind) {
         S from = states.get(state);
-        S to = model.step(from, calls.get(kind)).orElse(null);
-        if (to != null && readOnly.get(kind) && !to.equals(from)) {
+        Call call = calls.call(kind);
+        S to = model.step(from, call).orElse(null);
+        int next = to == null ? NONE : number(to, state);
+        if (next != NONE && next != state && model.readOnly(call)) {
             throw new IllegalStateException(
                     "the model %s says that %s changes nothing, but it changed %s to %s"
-                            .formatted(model.name(), calls.get(kind), from, to));
+                            .formatted(model.name(), call, from, to));
         }
-        int next = to == null ? NONE : number(to);
-        int entry = next != NONE || model.leadsTo(from, calls.get(kind)) ? next + 2 : NEVER_FITS;
+        int entry = next != NONE || model.leadsTo(from, call) ? next + 2 : NEVER_FITS;
         if (fewKinds) {
             rows[state][kind] = entry;
         } else {
@@ -179,21 +149,25 @@ final class Transitions<S> {
         return next;
     }
 
+    @SuppressWarnings(
+            "ReferenceEquality") // A read returns the very state, which then needs no search.
+    private int number(S state, int before) {
+        return state == states.get(before) ? before : number(state);
+    }
+
     private int number(S state) {
-        Integer known = numbers.get(state);
-        if (known != null) {
-            return known;
+        int number = numbers.of(state.hashCode(), known -> state.equals(states.get(known)));
+        if (number < states.size()) {
+            return number;
         }
-        int number = states.size();
-        long size = BYTES_A_STATE + weight(state) + (fewKinds ? 4L * calls.size() : 0);
+        long size = BYTES_A_STATE + weight(state) + (fewKinds ? 4L * calls.count() : 0);
         budget.take(size);
         states.add(state);
-        numbers.put(state, number);
         if (fewKinds) {
             if (number == rows.length) {
                 rows = Arrays.copyOf(rows, number * 2);
             }
-            rows[number] = new int[calls.size()];
+            rows[number] = new int[calls.count()];
         }
         return number;
     }

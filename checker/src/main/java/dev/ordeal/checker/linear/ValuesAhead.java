@@ -7,7 +7,6 @@ import dev.ordeal.checker.model.Model;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,17 +16,25 @@ import org.jspecify.annotations.Nullable;
 /// Who will read and write each value of each key, for models whose calls have a [Footprint]. A search of several registers would otherwise notice
 /// long after a write that it has replaced a value which somebody still reads.
 final class ValuesAhead {
-    private static final int BYTES_A_VALUE = 200;
+    private static final int BYTES_A_VALUE = 130;
+    private static final int[] NOBODY = {};
 
     /// A value of a key, with the places in the part of its readers that must happen, and of its writers, ascending.
     private static final class Entry {
-        int[] readers = new int[2];
+        final Object key;
+        final Object value;
+        int[] readers = NOBODY;
         int readerCount;
-        int[] writers = new int[2];
+        int[] writers = NOBODY;
         int writerCount;
 
         /// The writers that may never have happened.
-        int[] uncertain = new int[0];
+        int[] uncertain = NOBODY;
+
+        Entry(Object key, Object value) {
+            this.key = key;
+            this.value = value;
+        }
 
         /// The first of these places that is not before another one, or -1.
         static int from(int[] places, int count, int first) {
@@ -37,11 +44,10 @@ final class ValuesAhead {
         }
     }
 
-    private record Place(Object key, Object value) {}
-
     private static final Entry[] NONE = new Entry[0];
 
-    private final Map<Place, Entry> entries = new HashMap<>();
+    private final List<Entry> entries = new ArrayList<>();
+    private final Numbering numbers;
 
     /// The places of those that wrote alone what somebody read.
     private final BitSet needed = new BitSet();
@@ -50,23 +56,24 @@ final class ValuesAhead {
     private final Entry[][] reads;
 
     private final Entry[][] writes;
-    private final Object[][] keys;
 
     private final Part part;
+    private final Budget budget;
     private final Transitions<?> transitions;
 
-    private ValuesAhead(Part part, Transitions<?> transitions) {
+    private ValuesAhead(Part part, Transitions<?> transitions, Budget budget) {
+        this.budget = budget;
+        numbers = new Numbering(budget);
         this.part = part;
         this.transitions = transitions;
         reads = new Entry[transitions.kinds()][];
         writes = new Entry[transitions.kinds()][];
-        keys = new Object[transitions.kinds()][];
     }
 
     /// Null if the calls of this model have no footprints.
     static @Nullable ValuesAhead of(
             Part part, Model<?> model, Transitions<?> transitions, Budget budget) {
-        ValuesAhead ahead = new ValuesAhead(part, transitions);
+        ValuesAhead ahead = new ValuesAhead(part, transitions, budget);
         for (int i = 0; i < part.size(); i++) {
             int kind = transitions.kind(i);
             if (ahead.reads[kind] == null) {
@@ -74,7 +81,7 @@ final class ValuesAhead {
                 if (footprint.isEmpty()) {
                     return null;
                 }
-                ahead.add(kind, footprint.get(), budget);
+                ahead.add(kind, footprint.get());
             }
             for (Entry entry : part.required(i) ? ahead.reads[kind] : NONE) {
                 entry.readers = with(entry.readers, entry.readerCount++, i);
@@ -87,7 +94,7 @@ final class ValuesAhead {
                 }
             }
         }
-        for (Entry entry : ahead.entries.values()) {
+        for (Entry entry : ahead.entries) {
             if (entry.writerCount == 1 && entry.readerCount > 0) {
                 ahead.needed.set(entry.writers[0]);
             }
@@ -95,27 +102,33 @@ final class ValuesAhead {
         return ahead;
     }
 
-    private void add(int kind, Footprint footprint, Budget budget) {
-        reads[kind] = entries(footprint.reads(), budget);
-        writes[kind] = entries(footprint.writes(), budget);
-        keys[kind] = footprint.writes().keySet().toArray();
+    private void add(int kind, Footprint footprint) {
+        reads[kind] = entries(footprint.reads());
+        writes[kind] = entries(footprint.writes());
     }
 
-    private Entry[] entries(Map<Object, Object> values, Budget budget) {
-        List<Entry> all = new ArrayList<>();
-        values.forEach((key, value) ->
-                all.add(
-                        entries.computeIfAbsent(
-                                new Place(key, value),
-                                place -> {
-                                    budget.take(BYTES_A_VALUE);
-                                    return new Entry();
-                                })));
-        return all.toArray(NONE);
+    private Entry[] entries(Map<Object, Object> values) {
+        List<Entry> found = new ArrayList<>(values.size());
+        values.forEach((key, value) -> found.add(entry(key, value)));
+        return found.toArray(NONE);
+    }
+
+    private Entry entry(Object key, Object value) {
+        int number =
+                numbers.of(
+                        31 * value.hashCode() + key.hashCode() * 0x85EBCA6B,
+                        known ->
+                                key.equals(entries.get(known).key)
+                                        && value.equals(entries.get(known).value));
+        if (number == entries.size()) {
+            budget.take(BYTES_A_VALUE);
+            entries.add(new Entry(key, value));
+        }
+        return entries.get(number);
     }
 
     private static int[] with(int[] places, int count, int place) {
-        int[] all = count == places.length ? Arrays.copyOf(places, 2 * count) : places;
+        int[] all = count == places.length ? Arrays.copyOf(places, 2 * count + 2) : places;
         all[count] = place;
         return all;
     }
@@ -141,12 +154,10 @@ final class ValuesAhead {
     /// @param next the place of the first operation that is not invoked yet
     /// @param unused whether an uncertain operation has no place yet
     int robbed(int i, Map<?, ?> state, int[] open, int openCount, int next, IntPredicate unused) {
-        int kind = transitions.kind(i);
-        for (int k = 0; k < keys[kind].length; k++) {
-            Object value = state.get(keys[kind][k]);
-            Entry held =
-                    entries.get(new Place(keys[kind][k], value == null ? Absent.ABSENT : value));
-            if (held == null || held == writes[kind][k]) {
+        for (Entry written : writes[transitions.kind(i)]) {
+            Object value = state.get(written.key);
+            Entry held = entry(written.key, value == null ? Absent.ABSENT : value);
+            if (held == written) {
                 continue;
             }
             int reader = -1;

@@ -5,6 +5,7 @@ import static dev.ordeal.checker.model.OwnModel.only;
 import dev.ordeal.checker.history.Result;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Accounts with transfers between them: `transfer` with `{"from": a, "to": b, "amount": n}`, `read` of all accounts and balances
@@ -93,19 +94,24 @@ public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.
         }
         String from = String.valueOf(order.get("from"));
         String to = String.valueOf(order.get("to"));
-        SharedMap<String, Long> after = state.shared();
-        after = after.with(from, after.getOrDefault(from, 0L) - amount);
-        after = after.with(to, after.getOrDefault(to, 0L) + amount);
-        boolean covered = !state.known || after.getOrDefault(from, 0L) >= 0;
-        return only(covered, new Accounts(state.known, after));
+        SharedMap<String, Long> before = state.shared();
+        long rest = Objects.requireNonNullElse(before.get(from), 0L) - amount;
+        SharedMap<String, Long> debited = before.with(from, rest);
+        long credited = Objects.requireNonNullElse(debited.get(to), 0L) + amount;
+        boolean covered = !state.known || (from.equals(to) ? credited : rest) >= 0;
+        return only(covered, new Accounts(state.known, debited.with(to, credited)));
     }
 
+    @SuppressWarnings("unchecked") // Each entry is looked at.
     private static Map<String, Long> balances(String f, Object value) {
-        Map<String, Long> balances = new HashMap<>();
         if (!(value instanceof Map<?, ?> map)) {
             throw new IllegalArgumentException(
                     "a " + f + " of a bank has a map of accounts and balances, not " + value);
         }
+        if (areBalances(map)) {
+            return (Map<String, Long>) map;
+        }
+        Map<String, Long> balances = new HashMap<>();
         map.forEach((account, balance) -> {
             if (!(balance instanceof Long number)) {
                 throw new IllegalArgumentException(
@@ -113,6 +119,15 @@ public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.
             }
             balances.put(String.valueOf(account), number);
         });
-        return Map.copyOf(balances);
+        return balances;
+    }
+
+    private static boolean areBalances(Map<?, ?> map) {
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            if (!(entry.getKey() instanceof String && entry.getValue() instanceof Long)) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -50,8 +50,7 @@ public record MultiRegister(String name, Map<Object, Object> initial)
             case "read" -> {
                 boolean fits =
                         !(call.result() instanceof Result.Value(Object seen))
-                                || map(call, seen).entrySet().stream()
-                                        .allMatch(e -> reads(state, e.getKey(), e.getValue()));
+                                || readsAll(state, map(call, seen));
                 yield only(fits, state);
             }
             case "txn" -> run(state, call);
@@ -83,6 +82,15 @@ public record MultiRegister(String name, Map<Object, Object> initial)
             }
         }
         return Optional.of(now);
+    }
+
+    private static boolean readsAll(Map<Object, Object> state, Map<?, ?> seen) {
+        for (Map.Entry<?, ?> entry : seen.entrySet()) {
+            if (!reads(state, entry.getKey(), entry.getValue())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean reads(Map<Object, Object> state, Object key, @Nullable Object value) {

@@ -44,7 +44,14 @@ interface OwnModel<S> extends Model<S> {
         return knows.refuses()
                 ? call.refused()
                 : !call.mayHaveHappened()
-                        || names(knows.reads() + " " + knows.asks()).anyMatch(call.f()::equals);
+                        || isAmong(call.f(), knows.reads())
+                        || isAmong(call.f(), knows.asks());
+    }
+
+    private static boolean isAmong(String f, String names) {
+        return names.contains(f)
+                && !f.isEmpty()
+                && (names.equals(f) || names(names).anyMatch(f::equals));
     }
 
     /// The state, if a call fits in it.

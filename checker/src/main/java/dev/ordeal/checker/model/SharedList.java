@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// An immutable list for the states of models. A copy with one change costs O(log n) time and memory, and the hash code is known.
@@ -100,6 +101,31 @@ final class SharedList<E> extends AbstractList<E> implements RandomAccess {
             }
         }
         return count;
+    }
+
+    /// An element of a sorted list; null if there is none.
+    ///
+    /// @param side whether the wanted one is before another (negative), after it, or the same (0)
+    @Nullable E at(ToIntFunction<E> side) {
+        SharedList<E> tree = this;
+        while (tree.size > 0) {
+            int direction = side.applyAsInt(tree.element());
+            if (direction == 0) {
+                return tree.element;
+            }
+            tree = direction < 0 ? tree.left : tree.right;
+        }
+        return null;
+    }
+
+    /// Whether another list is the same tree of equal elements. It is quick for two that come from one list by few changes.
+    @SuppressWarnings("ReferenceEquality") // They share most of their subtrees.
+    boolean isBuiltLike(SharedList<?> other) {
+        return this == other
+                || (size == other.size
+                        && Objects.equals(element, other.element)
+                        && left.isBuiltLike(other.left)
+                        && right.isBuiltLike(other.right));
     }
 
     /// The list with one element more, at this index.

@@ -97,7 +97,15 @@ final class SharedMap<K, V> extends AbstractMap<K, V> implements SharedState {
     @Override
     @SuppressWarnings("unchecked") // only keys of this type are ever asked for
     public @Nullable V get(Object key) {
-        int place = find((K) key);
+        K wanted = (K) key;
+        Map.Entry<K, V> near = entries.at(entry -> order.compare(wanted, entry.getKey()));
+        if (near == null) {
+            return null;
+        }
+        if (near.getKey().equals(key)) {
+            return near.getValue();
+        }
+        int place = find(wanted);
         return place < 0 ? null : entries.get(place).getValue();
     }
 
@@ -130,9 +138,10 @@ final class SharedMap<K, V> extends AbstractMap<K, V> implements SharedState {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return this == other
-                || ((!(other instanceof SharedMap<?, ?> shared) || shared.hash == hash)
-                        && super.equals(other));
+        if (!(other instanceof SharedMap<?, ?> shared)) {
+            return super.equals(other);
+        }
+        return shared.hash == hash && (entries.isBuiltLike(shared.entries) || super.equals(other));
     }
 
     @Override
