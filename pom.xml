@@ -6,7 +6,7 @@
 
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <packaging>pom</packaging>
 
   <name>Ordeal</name>
@@ -564,6 +564,60 @@
   </build>
 
   <profiles>
+    <!-- Builds that name 0.1.0-SNAPSHOT, the version before the first release, are led to the one that is installed. -->
+    <profile>
+      <id>former-version</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>former-version</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <encoding>UTF-8</encoding>
+                  <outputDirectory>${project.build.directory}/snapshot</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${project.basedir}/../.mvn/snapshot</directory>
+                      <filtering>true</filtering>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-install-plugin</artifactId>
+            <version>3.1.4</version>
+            <executions>
+              <execution>
+                <id>former-version</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>${project.build.directory}/snapshot/library.pom</file>
+                  <pomFile>${project.build.directory}/snapshot/library.pom</pomFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- The program as a zip, which does not build from source: dist/target/ordeal-VERSION.zip. -->
       <id>dist</id>

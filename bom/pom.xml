@@ -6,7 +6,7 @@
   <!-- Without a parent: whoever imports this gets these versions and no others. -->
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Ordeal: bill of materials</name>
   <description>The versions of Ordeal's libraries that belong together.</description>
@@ -84,6 +84,54 @@
       </dependency>
     </dependencies>
   </dependencyManagement>
+
+  <!-- Builds that import 0.1.0-SNAPSHOT, the version before the first release, get the one that is installed. -->
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <version>3.3.1</version>
+        <executions>
+          <execution>
+            <id>former-version</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <encoding>UTF-8</encoding>
+              <outputDirectory>${project.build.directory}/snapshot</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}/../.mvn/snapshot</directory>
+                  <filtering>true</filtering>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <version>3.1.4</version>
+        <executions>
+          <execution>
+            <id>former-version</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/snapshot/bom.pom</file>
+              <pomFile>${project.build.directory}/snapshot/bom.pom</pomFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <profile>
