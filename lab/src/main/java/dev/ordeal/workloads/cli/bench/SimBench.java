@@ -4,18 +4,21 @@ import com.sun.management.OperatingSystemMXBean;
 import dev.ordeal.workloads.board.OurService;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.Table;
+import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /// `./ordeal bench sim`: measures the speed of the simulation on one core.
@@ -35,6 +38,11 @@ final class SimBench implements Callable<Integer> {
 
     @Spec private CommandSpec command;
 
+    @Parameters(
+            paramLabel = "WORKLOAD",
+            description = "The workloads to measure. Default: all that our service offers.")
+    private List<String> named = List.of();
+
     @Option(
             names = "--time",
             paramLabel = "DURATION",
@@ -52,6 +60,7 @@ final class SimBench implements Callable<Integer> {
         if (time.compareTo(Duration.ofSeconds(1)) < 0) {
             throw new ParameterException(command.commandLine(), "--time must be at least 1s");
         }
+        List<Workload> workloads = workloads();
         PrintWriter out = command.commandLine().getOut();
         out.println("machine: " + Machine.description());
         Table table =
@@ -62,7 +71,7 @@ final class SimBench implements Callable<Integer> {
                         "simulated s",
                         "core s",
                         "simulated s per core s");
-        for (Workload workload : OurService.workloads()) {
+        for (Workload workload : workloads) {
             Measured warmUp = measure(workload, time.toNanos(), 0);
             Measured measured = measure(workload, time.toNanos(), warmUp.lastSeed);
             table.row(
@@ -78,6 +87,18 @@ final class SimBench implements Callable<Integer> {
         }
         table.print(out, markdown);
         return 0;
+    }
+
+    private List<Workload> workloads() {
+        List<Workload> offered = OurService.workloads();
+        List<String> names = offered.stream().map(Workload::name).toList();
+        for (String name : named) {
+            WrongArgument.when(
+                    !names.contains(name),
+                    "there is no workload \"%s\"; choose from %s"
+                            .formatted(name, String.join(", ", names)));
+        }
+        return offered.stream().filter(it -> named.isEmpty() || named.contains(it.name())).toList();
     }
 
     private static final class Measured {
