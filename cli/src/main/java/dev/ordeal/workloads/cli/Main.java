@@ -94,6 +94,7 @@ public final class Main {
     private static Optional<Object> alone(String name) {
         return switch (name) {
             case "check" -> Optional.of(CheckCommand.class);
+            case "run" -> Optional.of(RunCommand.class);
             case "verify" -> Optional.of(VerifyCommand.class);
             default ->
                     CommandSource.sources().stream()
