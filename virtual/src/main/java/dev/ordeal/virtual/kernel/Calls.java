@@ -139,7 +139,6 @@ final class Calls {
                     SystemCall.SYSINFO,
                     SystemCall.MMAP,
                     SystemCall.CLONE3,
-                    SystemCall.RSEQ,
                     SystemCall.PIDFD_OPEN,
                     SystemCall.IO_URING_SETUP,
                     SystemCall.IO_SETUP,

@@ -60,9 +60,7 @@ final class ProcessCalls {
             }
             case SystemCall.MMAP -> program.files.maps(thread);
             default -> {
-                // Older ways exist for all of these, and programs take them. By rseq, the kernel
-                // would
-                // write into a program's memory on which real processor it runs.
+                // Older ways exist for all of these, and programs take them.
                 yield LinuxError.NOT_THERE;
             }
         };

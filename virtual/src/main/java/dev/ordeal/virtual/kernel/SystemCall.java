@@ -173,7 +173,6 @@ final class SystemCall {
     static final int IO_URING_SETUP = 425;
     static final int IO_URING_ENTER = 426;
     static final int IO_URING_REGISTER = 427;
-    static final int RSEQ = 334;
     static final int PIDFD_OPEN = 434;
     static final int CLONE3 = 435;
     static final int CLOSE_RANGE = 436;
