@@ -14,6 +14,9 @@ final class EventPoll extends Description {
     private static final int EDGE = 1 << 31;
     private static final int ONCE = 1 << 30;
     private static final int EVENT_BYTES = 12;
+    private static final int MOST_EVENTS = 256;
+    private static final ByteBuffer EVENTS =
+            ByteBuffer.allocate(EVENT_BYTES * MOST_EVENTS).order(ByteOrder.LITTLE_ENDIAN);
 
     private static final class Interest {
         final Description in;
@@ -81,9 +84,7 @@ final class EventPoll extends Description {
     ///
     /// @return the number of events
     long take(Memory memory, long to, int most) {
-        ByteBuffer events =
-                ByteBuffer.allocate(EVENT_BYTES * Math.min(most, 256))
-                        .order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer events = EVENTS.clear().limit(EVENT_BYTES * Math.min(most, MOST_EVENTS));
         for (Interest each : interests.values()) {
             int ready = each.ready();
             if (ready != 0) {
@@ -96,7 +97,7 @@ final class EventPoll extends Description {
             }
         }
         if (events.position() > 0) {
-            memory.put(to, events.array(), 0, events.position());
+            memory.put(to, events.array(), events.arrayOffset(), events.position());
         }
         return events.position() / EVENT_BYTES;
     }
@@ -109,7 +110,12 @@ final class EventPoll extends Description {
 
     @Override
     int ready() {
-        return interests.values().stream().anyMatch(each -> each.ready() != 0) ? IN : 0;
+        for (Interest each : interests.values()) {
+            if (each.ready() != 0) {
+                return IN;
+            }
+        }
+        return 0;
     }
 
     @Override

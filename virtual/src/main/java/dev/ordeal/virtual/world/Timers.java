@@ -1,6 +1,5 @@
 package dev.ordeal.virtual.world;
 
-import java.util.Comparator;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +40,17 @@ public final class Timers {
         }
     }
 
-    private final PriorityQueue<Timer> queue =
-            new PriorityQueue<>(
-                    Comparator.<Timer>comparingLong(timer -> timer.at)
-                            .thenComparingLong(timer -> timer.number));
+    private final PriorityQueue<Timer> queue = new PriorityQueue<>(Timers::compare);
     private long given;
     private int cancelled;
 
     Timers() {}
+
+    private static int compare(Timer one, Timer other) {
+        return one.at == other.at
+                ? Long.compare(one.number, other.number)
+                : Long.compare(one.at, other.at);
+    }
 
     /// @param node whose end cancels it; null: nothing does
     Timer add(long at, @Nullable Node node, Runnable task) {
