@@ -122,9 +122,9 @@ final class Followers {
     }
 
     private void sent(Effect[] effects) {
-        if (!server.core.members().equals(server.members)) {
-            for (NodeId member : server.core.members().addresses().keySet()) {
-                if (!server.members.addresses().containsKey(member)) {
+        for (Server.Change change : server.changes) {
+            for (NodeId member : change.after().addresses().keySet()) {
+                if (!change.before().addresses().containsKey(member)) {
                     heard.put(member, new Heard(asked, began));
                 }
             }

@@ -16,6 +16,7 @@ import dev.ordeal.node.raft.Role;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Checks what a leader must do at once: announce itself, send new entries in messages that are as large as they may be, commit what a
@@ -279,16 +280,16 @@ final class Leading {
     // --- Removed servers
 
     private void follows() {
-        var now = server.core.members();
-        if (!now.equals(server.members)) {
-            for (NodeId before : server.members.addresses().keySet()) {
-                if (!now.addresses().containsKey(before) && !before.equals(server.self)) {
-                    removed.put(before, UNCOMMITTED);
-                    removals.put(before, server.core.configuration().entry().index());
-                    told.put(before, followers.ticks());
+        for (Server.Change change : server.changes) {
+            Set<NodeId> staying = change.after().addresses().keySet();
+            for (NodeId member : change.before().addresses().keySet()) {
+                if (!staying.contains(member) && !member.equals(server.self)) {
+                    removed.put(member, UNCOMMITTED);
+                    removals.put(member, change.index());
+                    told.put(member, followers.ticks());
                 }
             }
-            removed.keySet().removeAll(now.addresses().keySet());
+            removed.keySet().removeAll(staying);
         }
         if (!removed.isEmpty()) {
             long commit = server.core.commitIndex();

@@ -1,6 +1,8 @@
 package dev.ordeal.systems.raft.sim;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.node.raft.Effect;
+import dev.ordeal.node.raft.Entry;
 import dev.ordeal.node.raft.Event;
 import dev.ordeal.node.raft.Membership;
 import dev.ordeal.node.raft.Persisted;
@@ -8,6 +10,8 @@ import dev.ordeal.node.raft.Position;
 import dev.ordeal.node.raft.Raft;
 import dev.ordeal.node.raft.Role;
 import dev.ordeal.node.raft.Settings;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// One process of a member, as its rules see it: the core, and what the core was after its step before.
@@ -36,6 +40,12 @@ final class Server {
     long lastIndex;
     long commit;
     Membership members;
+
+    /// A change of the members that a leader has begun.
+    record Change(Membership before, Membership after, long index) {}
+
+    /// Those of this step. A leader that is the only voter commits at once, so that one step can add a server and remove it again.
+    List<Change> changes = List.of();
 
     /// The members of which it is known whether the server is a voter.
     private Membership looked = Membership.NONE;
@@ -76,7 +86,8 @@ final class Server {
         return core.configuration().entry().index() <= core.commitIndex();
     }
 
-    void begins(Event event) {
+    void begins(Event event, Effect[] effects) {
+        changes = leads() && core.log().lastIndex() != lastIndex ? changes(effects) : List.of();
         heardTerm = event instanceof Event.Receive(var from, var message) ? message.term() : -1;
     }
 
@@ -101,5 +112,21 @@ final class Server {
         }
         looked = core.members();
         return isVoter;
+    }
+
+    private List<Change> changes(Effect[] effects) {
+        List<Change> begun = new ArrayList<>(0);
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.StoreEntries store) {
+                for (Entry entry : store.entries()) {
+                    if (entry.kind() == Entry.Kind.CONFIGURATION) {
+                        Membership before = begun.isEmpty() ? members : begun.getLast().after();
+                        begun.add(
+                                new Change(before, Membership.of(entry.payload()), entry.index()));
+                    }
+                }
+            }
+        }
+        return begun;
     }
 }

@@ -34,7 +34,7 @@ final class StepRules {
     ///
     /// @param effects not a list, because each rule goes through them in each step, and their iterators would slow down simulations
     void stepped(Event event, Effect[] effects) {
-        server.begins(event);
+        server.begins(event, effects);
         followers.stepped(event, effects);
         elections.stepped(event, effects);
         voting.stepped(event, effects);

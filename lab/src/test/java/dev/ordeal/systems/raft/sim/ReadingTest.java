@@ -58,8 +58,9 @@ final class ReadingTest {
     private Predicate<Effect> isLost = effect -> false;
 
     private void step(Event event) {
-        List<Effect> effects = core.step(event, 0).stream().filter(isLost.negate()).toList();
-        server.begins(event);
+        Effect[] effects =
+                core.step(event, 0).stream().filter(isLost.negate()).toArray(Effect[]::new);
+        server.begins(event, effects);
         followers.stepped(event, effects);
         reading.stepped(event, effects);
         server.stepped();
