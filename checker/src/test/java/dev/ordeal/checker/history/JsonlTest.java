@@ -286,6 +286,19 @@ class JsonlTest {
     }
 
     @Test
+    void listsAndMapsInsideEachOtherAreReadWhole() throws IOException {
+        String value = "[1,{\"a\":[2,[3,4]],\"b\":0,\"b\":{\"c\":5}},6]";
+        History history =
+                read(
+                        "{\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"value\":"
+                                + value
+                                + "}\n");
+
+        Object map = Map.of("a", List.of(2L, List.of(3L, 4L)), "b", Map.of("c", 5L));
+        assertThat(history.values().get(history.argumentId(0))).isEqualTo(List.of(1L, map, 6L));
+    }
+
+    @Test
     void aLineOfAHundredMegabytesIsRefusedInOneSentence() {
         refused(
                 "{\"time\":5,\"f\":\"" + "x".repeat(100_000_000) + "\"}\n",
