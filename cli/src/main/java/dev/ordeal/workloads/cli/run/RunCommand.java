@@ -177,7 +177,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "N[..M]",
             converter = Seeds.Reader.class,
             description =
-                    "Several runs, one for each seed, one after the other. At the end there is a table of all, and the exit code is the worst one. Each kind of fault must take effect at least once in all runs together. With --json, there is a line for each run, and one for those that did not begin.")
+                    "Several runs, one for each seed: one after the other, or in virtual time on all cores. At the end there is a table of all, and the exit code is the worst one. Each kind of fault must take effect at least once in all runs together. With --json, there is a line for each run, and one for those that did not begin.")
     private @Nullable Seeds seeds;
 
     @Option(
