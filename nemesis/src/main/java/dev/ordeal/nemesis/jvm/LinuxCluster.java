@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.OptionalLibraries;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.virtual.kernel.Requirements;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,12 @@ public final class LinuxCluster {
         /// At their machine's address and the usual ports, as in production.
         OWN,
         /// At 127.0.0.1, each at other ports. Programs for `--cluster one-jvm` may know no other host.
-        LOOPBACK
+        LOOPBACK;
+
+        /// Addresses of their own, unless the system would not hear of them.
+        public static Addresses fitting(TestedSystem system) {
+            return system.knowsOnlyPorts() ? LOOPBACK : OWN;
+        }
     }
 
     public static LiveCluster create(ClusterSpec spec, Scheduler scheduler, Addresses addresses) {

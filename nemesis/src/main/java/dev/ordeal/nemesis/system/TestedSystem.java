@@ -108,6 +108,12 @@ public interface TestedSystem {
         return Optional.empty();
     }
 
+    /// Whether nodes are told their ports and not their host, so that they may listen at 127.0.0.1 alone. In virtual time each then has other
+    /// ports there, as among the processes of one machine.
+    default boolean knowsOnlyPorts() {
+        return false;
+    }
+
     /// How nodes find each other if every link goes through a proxy.
     default LinkRouting linkRouting() {
         return LinkRouting.NONE;

@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -98,6 +99,34 @@ final class Template {
 
     String text() {
         return text;
+    }
+
+    /// Whether it tells a node the address on which it listens.
+    boolean tellsHost() {
+        return aboutTheNode(text).stream()
+                .anyMatch(it -> it.equals("ip") || it.startsWith("listen:"));
+    }
+
+    /// Whether it tells a node the mere number of one of its ports.
+    boolean tellsPort() {
+        return aboutTheNode(text).stream().anyMatch(ports::contains);
+    }
+
+    /// The placeholders without those that are only about other nodes.
+    private List<String> aboutTheNode(String format) {
+        List<String> found = new ArrayList<>();
+        var unused =
+                replace(
+                        format,
+                        typed -> {
+                            String[] words = typed.split(":", 2);
+                            found.addAll(
+                                    words[0].equals("peers")
+                                            ? aboutTheNode(words[1])
+                                            : List.of(typed));
+                            return typed;
+                        });
+        return found;
     }
 
     String fill(Placement place) {

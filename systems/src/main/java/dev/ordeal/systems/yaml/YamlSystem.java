@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +48,15 @@ class YamlSystem extends DescribedSystem implements AutoCloseable {
             launch = launch.file(file.getKey(), file.getValue().fill(node));
         }
         return launch;
+    }
+
+    @Override
+    public boolean knowsOnlyPorts() {
+        List<Template> told = new ArrayList<>(description.start);
+        told.addAll(description.environment.values());
+        told.addAll(description.files.values());
+        return told.stream().anyMatch(Template::tellsPort)
+                && told.stream().noneMatch(Template::tellsHost);
     }
 
     /// An answer about the leader that cannot be understood ends the run here, and not at the first strike at a leader.

@@ -44,7 +44,8 @@ public final class LiveClusters {
             case NETNS -> NetnsCluster.create(spec, loop);
             case DOCKER -> DockerCluster.create(spec, loop);
             case JVM -> JvmCluster.create(spec, loop);
-            case VIRTUAL -> LinuxCluster.create(spec, loop, LinuxCluster.Addresses.OWN);
+            case VIRTUAL ->
+                    LinuxCluster.create(spec, loop, LinuxCluster.Addresses.fitting(spec.system()));
             case JVMS -> LinuxCluster.create(spec, loop, LinuxCluster.Addresses.LOOPBACK);
             case ATTACH -> AttachedCluster.create(spec, loop);
         };

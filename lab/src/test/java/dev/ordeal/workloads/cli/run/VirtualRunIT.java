@@ -75,6 +75,21 @@ final class VirtualRunIT {
         assertThat(history()).isEqualTo(first);
     }
 
+    /// As with processes of one machine, which the description was written for.
+    @Test
+    void nodesThatAreToldOnlyPortsFindEachOther() throws IOException {
+        assertThat(ordeal("init", "--example", folder.resolve("store").toString())).isZero();
+        Path description = folder.resolve("store/ordeal.yaml");
+        String told = Files.readString(description);
+        String ports =
+                told.replaceAll("\\{(?:listen|address):(\\w+)}", "127.0.0.1:{$1}")
+                        .replace("{ip}", "127.0.0.1");
+        assertThat(ports).isNotEqualTo(told);
+        Files.writeString(description, ports);
+
+        assertThat(run("--time", "2s", "--seed", "1")).as("%s%s", out, err).isZero();
+    }
+
     /// One JVM for all nodes could not start the child process.
     @Test
     void nodesOfTheClusterJvmAreRealProcesses() throws IOException {
