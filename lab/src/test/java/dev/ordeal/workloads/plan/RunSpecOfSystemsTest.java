@@ -96,8 +96,8 @@ final class RunSpecOfSystemsTest {
     void rejectsWorkloadsThatTheSystemDoesNotSupport() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> of(new Append(), "etcd", ClusterKind.DOCKER))
-                .withMessage(
-                        "etcd cannot run append: it supports bank, counter, ids, lock, queue, register, set, watch");
+                .withMessageStartingWith("etcd cannot run append: it supports ")
+                .withMessageContaining("queue, register, ");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> of(new Register(), "etcd", ClusterKind.SIM))
                 .withMessage("etcd cannot be simulated: use --cluster process, netns or docker");

@@ -59,7 +59,8 @@ public final class SimCommand extends OrdealCommand implements ComparedWork, Mer
 
     @Parameters(
             paramLabel = "WORKLOAD",
-            description = "register, append, kv or sus. ordeal run --help explains them.")
+            description =
+                    "One that our service offers, such as register, append or kv. ordeal run --help explains them.")
     private String workload;
 
     @Option(
