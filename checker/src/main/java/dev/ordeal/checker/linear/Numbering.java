@@ -25,6 +25,9 @@ final class Numbering {
     ///
     /// @param isSame whether the thing with a known number is this one
     int of(int hash, IntPredicate isSame) {
+        if (2 * size > table.length) {
+            grow(); // First, so that no number is given when the budget ends here.
+        }
         int slot = firstSlot(hash);
         for (long entry = table[slot]; entry != 0; entry = table[slot]) {
             if ((int) (entry >>> 32) == hash && isSame.test((int) entry - 1)) {
@@ -33,9 +36,6 @@ final class Numbering {
             slot = (slot + 1) & (table.length - 1);
         }
         table[slot] = ((long) hash << 32) | ++size;
-        if (2 * size > table.length) {
-            grow();
-        }
         return size - 1;
     }
 

@@ -149,8 +149,8 @@ final class Transitions<S> {
         return next;
     }
 
-    @SuppressWarnings(
-            "ReferenceEquality") // A read returns the very state, which then needs no search.
+    /// A read returns the very state that it got, which then needs no search.
+    @SuppressWarnings("ReferenceEquality")
     private int number(S state, int before) {
         return state == states.get(before) ? before : number(state);
     }
@@ -160,8 +160,6 @@ final class Transitions<S> {
         if (number < states.size()) {
             return number;
         }
-        long size = BYTES_A_STATE + weight(state) + (fewKinds ? 4L * calls.count() : 0);
-        budget.take(size);
         states.add(state);
         if (fewKinds) {
             if (number == rows.length) {
@@ -169,6 +167,8 @@ final class Transitions<S> {
             }
             rows[number] = new int[calls.count()];
         }
+        // Last, because the states are asked once more when the budget has ended.
+        budget.take(BYTES_A_STATE + weight(state) + (fewKinds ? 4L * calls.count() : 0));
         return number;
     }
 
