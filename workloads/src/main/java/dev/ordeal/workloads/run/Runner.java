@@ -7,7 +7,6 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Breach;
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -27,7 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// start    start the nodes; wait for a leader, and for answers to a change and a read
 /// load     begin operations and inject faults as planned
-/// heal     lift every fault; wait for answers to a change and a read
+/// heal     lift every fault; wait for answers to a read, and then to a change of its key
 /// final    read every key through several nodes; wait until all nodes have applied the same entries
 /// end      close the clients
 /// ```
@@ -62,9 +60,6 @@ public final class Runner {
 
     /// The time limit for healing and final reads after an interrupt.
     private static final long INTERRUPTED_BOUND = 6 * SECOND;
-
-    /// Demands wait for this part of the time since the first one, so that the planned ones last until the time limit.
-    private static final long DEMANDS_PER_ELAPSED_TIME = 40;
 
     /// The longest extension of the load for late faults.
     private static final long LATE_BOUND = 60 * SECOND;
@@ -83,6 +78,7 @@ public final class Runner {
     private final Recorder recorder;
     private final LeaderWatch leaders;
     private final Clients clients;
+    private final Demands demands;
     private final Strikes strikes;
     private final CompletableFuture<Void> loadOver = new CompletableFuture<>();
     private final CompletableFuture<Void> cut = new CompletableFuture<>();
@@ -103,9 +99,6 @@ public final class Runner {
 
     /// The first node that ended while the cluster began to answer; null: none.
     private NemesisEvent.@Nullable NodeFailed endedAtStart;
-
-    private int demands;
-    private long nextDemand = Long.MIN_VALUE;
 
     /// Final reads of the keys that only extensions of the load use.
     private final Set<Operation> moreReads = new LinkedHashSet<>();
@@ -137,6 +130,7 @@ public final class Runner {
         boolean recordsGaps = cluster.tellsLeaders() && !spec.nodesRecordElections();
         this.leaders = new LeaderWatch(cluster, recorder, recordsGaps);
         this.clients = new Clients(spec, cluster, recorder);
+        this.demands = new Demands(workload, clients, plan.demands(), !isSimulated());
         this.strikes = new Strikes(cluster, recorder, plan.strikes(), isSimulated(), loadOver);
     }
 
@@ -162,7 +156,8 @@ public final class Runner {
         }
         return orCut(
                 load().thenCompose(loaded -> cluster.restart().exceptionally(this::cutBecauseOf))
-                        .thenCompose(restarted -> demand(patience(healingNanos())))
+                        .thenCompose(
+                                restarted -> demand(patience(healingNanos()), healingNanos() / 2))
                         .thenCompose(healed -> readBack())
                         .thenCompose(read -> agree(scheduler.nanos() + healingNanos()))
                         .thenCompose(agreed -> cluster.lookAtNodes())
@@ -274,7 +269,7 @@ public final class Runner {
 
     private CompletableFuture<Void> answer() {
         return until(startPatience(), () -> !cluster.tellsLeaders() || leaders.last().isPresent())
-                .thenCompose(led -> demand(startPatience()))
+                .thenCompose(led -> demand(startPatience(), 0))
                 .thenAccept(answered ->
                         requireAnswer(
                                 answered || cluster.breach().isDone(), "a change and a read"));
@@ -372,38 +367,13 @@ public final class Runner {
         return spec.cluster().healing().toNanos();
     }
 
-    /// Tries the planned demands, each through the next client, until the cluster has answered a change and a read. If the
-    /// workload has no read, a change is enough. Completes with false if the time limit is reached first.
-    private CompletableFuture<Boolean> demand(LongPredicate isOver) {
-        int kinds = workload.read(workload.key(1)).isPresent() ? 2 : 1;
-        // Whether a read was answered, and whether a change was.
-        Set<Boolean> answered = new HashSet<>();
+    /// Completes with true when the cluster has answered a change and a read, or with false if the time limit is reached first.
+    ///
+    /// @param readsFirstNanos for how long a key is changed only after it was read
+    private CompletableFuture<Boolean> demand(LongPredicate isOver, long readsFirstNanos) {
         long began = scheduler.nanos();
-        BooleanSupplier works =
-                () -> {
-                    long now = scheduler.nanos();
-                    boolean due = isSimulated() || now >= nextDemand;
-                    if (answered.size() < kinds && due && demands < plan.demands().size()) {
-                        nextDemand = now + (now - began) / DEMANDS_PER_ELAPSED_TIME;
-                        Operation operation = plan.demands().get(demands);
-                        Consumer<Completion> then =
-                                completion -> {
-                                    if (completion instanceof Completion.Ok) {
-                                        answered.add(isRead(operation));
-                                    }
-                                };
-                        clients.free(demands++)
-                                .ifPresent(slot -> clients.begin(slot, operation, then));
-                        return false;
-                    }
-                    return answered.size() == kinds;
-                };
-        return until(isOver, works);
-    }
-
-    /// Whether this is the workload's operation for reading a key.
-    private boolean isRead(Operation operation) {
-        return workload.read(workload.keys(operation).getFirst()).equals(Optional.of(operation));
+        Demands.Round round = demands.round(began, began + readsFirstNanos);
+        return until(isOver, () -> round.advance(scheduler.nanos()));
     }
 
     private CompletableFuture<Void> readBack() {

@@ -30,7 +30,7 @@ final class LateFaultsTest {
 
     @TempDir Path folder;
 
-    private static final RunSpec SPEC =
+    static final RunSpec SPEC =
             new RunSpec(
                     new Register(),
                     new PrimaryBackup().name(),

@@ -1,0 +1,105 @@
+package dev.ordeal.workloads.run;
+
+import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.workloads.workload.Workload;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Tries the planned demands, each through the next client, until the cluster has answered a change and a read. If the workload has
+/// no read, a change is enough.
+final class Demands {
+    /// On real nodes, demands wait for this part of the time since the first one, so that the planned ones last until the time
+    /// limit.
+    private static final long PAUSES_PER_ELAPSED_TIME = 40;
+
+    private final Workload workload;
+    private final Clients clients;
+    private final List<Operation> planned;
+    private final boolean slowsDown;
+
+    /// The place in the plan. Healing continues where the start ended, so that no value is written twice.
+    private int next;
+
+    private int nextClient;
+
+    Demands(Workload workload, Clients clients, List<Operation> planned, boolean slowsDown) {
+        this.workload = workload;
+        this.clients = clients;
+        this.planned = planned;
+        this.slowsDown = slowsDown;
+    }
+
+    /// @param readsFirstUntilNanos until then, a key is changed only after it was read, because a change would hide that the key
+    /// had lost its value. Afterwards, changes get their turn in a cluster that answers no reads.
+    Round round(long beganNanos, long readsFirstUntilNanos) {
+        return new Round(beganNanos, readsFirstUntilNanos);
+    }
+
+    /// The demands at the start, or those after healing.
+    final class Round {
+        private final long beganNanos;
+        private final long readsFirstUntilNanos;
+        private final Set<Operation> answeredReads = new HashSet<>();
+        private boolean isChanged;
+        private long dueNanos = Long.MIN_VALUE;
+
+        private Round(long beganNanos, long readsFirstUntilNanos) {
+            this.beganNanos = beganNanos;
+            this.readsFirstUntilNanos = readsFirstUntilNanos;
+        }
+
+        /// Begins the next demand, if one is due. Call it repeatedly until it returns true: then the cluster has answered.
+        boolean advance(long nowNanos) {
+            boolean canRead = workload.read(workload.key(1)).isPresent();
+            if (isChanged && !(canRead && answeredReads.isEmpty())) {
+                return true;
+            }
+            if (nowNanos >= dueNanos && next < planned.size()) {
+                if (slowsDown) {
+                    dueNanos = nowNanos + (nowNanos - beganNanos) / PAUSES_PER_ELAPSED_TIME;
+                }
+                Optional<Operation> first =
+                        nowNanos < readsFirstUntilNanos ? missingRead() : Optional.empty();
+                begin(first.orElseGet(() -> planned.get(next++)));
+            }
+            return false;
+        }
+
+        /// A read that must be answered before the next planned demand.
+        private Optional<Operation> missingRead() {
+            Operation demand = planned.get(next);
+            if (isRead(demand)) {
+                return Optional.empty();
+            }
+            return workload.keys(demand).stream()
+                    .flatMap(key -> workload.read(key).stream())
+                    .filter(read -> !answeredReads.contains(read))
+                    .findFirst();
+        }
+
+        private void begin(Operation operation) {
+            clients.free(nextClient++)
+                    .ifPresent(
+                            slot -> clients.begin(slot, operation, end -> ended(operation, end)));
+        }
+
+        private void ended(Operation operation, Completion completion) {
+            if (!(completion instanceof Completion.Ok)) {
+                return;
+            }
+            if (isRead(operation)) {
+                answeredReads.add(operation);
+            } else {
+                isChanged = true;
+            }
+        }
+    }
+
+    /// Whether this is the workload's operation for reading a key.
+    private boolean isRead(Operation operation) {
+        return workload.read(workload.keys(operation).getFirst()).equals(Optional.of(operation));
+    }
+}
