@@ -1,13 +1,11 @@
 package dev.ordeal.systems.http;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -58,23 +56,6 @@ public final class Http {
             throw new IOException(built.uri() + ": " + e.getCause(), e);
         } finally {
             response.cancel(true); // Closes the connection if the response is not complete.
-        }
-    }
-
-    /// Sends a request whose response is read while it arrives. After the time-out, reading fails.
-    static HttpResponse<InputStream> stream(HttpRequest.Builder request, Duration timeout)
-            throws IOException {
-        HttpResponse<InputStream> response = send(request, BodyHandlers.ofInputStream(), timeout);
-        CompletableFuture.delayedExecutor(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .execute(() -> close(response.body()));
-        return response;
-    }
-
-    private static void close(InputStream body) {
-        try {
-            body.close();
-        } catch (IOException e) {
-            // Whoever reads it sees that it is closed.
         }
     }
 }

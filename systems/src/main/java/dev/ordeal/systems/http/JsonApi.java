@@ -5,12 +5,6 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -20,6 +14,7 @@ import java.util.Base64;
 /// @param olderPaths the beginning that older servers know instead; empty: there is none
 public record JsonApi(Address server, String paths, String olderPaths) {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final HttpConnections CONNECTIONS = new HttpConnections();
 
     public JsonApi(Address server) {
         this(server, "/", "");
@@ -29,21 +24,25 @@ public record JsonApi(Address server, String paths, String olderPaths) {
     ///
     /// @throws IOException also if the response is an error; its text is the message
     public JsonNode get(String path, Duration timeout) throws IOException {
-        return answer(Http.send(request(path), BodyHandlers.ofString(), timeout));
+        return ask("GET", path, new byte[0], timeout, JsonApi::answer);
     }
 
     /// Sends a POST request.
     ///
     /// @throws IOException also if the response is an error; its text is the message
     public JsonNode post(String path, Object body, Duration timeout) throws IOException {
-        return answer(post(path, body, it -> Http.send(it, BodyHandlers.ofString(), timeout)));
+        return ask("POST", path, JSON.writeValueAsBytes(body), timeout, JsonApi::answer);
     }
 
     /// Sends a POST request whose response is a stream of answers, which ends at the latest after the time-out.
     public MappingIterator<JsonNode> stream(String path, Object body, Duration timeout)
             throws IOException {
-        InputStream answers = post(path, body, it -> Http.stream(it, timeout)).body();
-        return JSON.readerFor(JsonNode.class).readValues(answers);
+        return ask(
+                "POST",
+                path,
+                JSON.writeValueAsBytes(body),
+                timeout,
+                (connection, response) -> JSON.readerFor(JsonNode.class).readValues(response));
     }
 
     /// Returns a number of an answer.
@@ -67,29 +66,48 @@ public record JsonApi(Address server, String paths, String olderPaths) {
         return new String(Base64.getDecoder().decode(base64.asText("")), StandardCharsets.UTF_8);
     }
 
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create("http://" + server + path));
-    }
-
-    private interface Sender<T> {
-        HttpResponse<T> send(HttpRequest.Builder request) throws IOException;
+    private interface Reader<T> {
+        T read(HttpConnection connection, HttpConnection.Response response) throws IOException;
     }
 
     /// A server that does not know the path has done nothing, and may know the older one.
-    private <T> HttpResponse<T> post(String path, Object body, Sender<T> sender)
+    private <T> T ask(String method, String path, byte[] body, Duration timeout, Reader<T> reader)
             throws IOException {
-        var json = BodyPublishers.ofString(JSON.writeValueAsString(body));
-        HttpResponse<T> response = sender.send(request(path).POST(json));
-        return response.statusCode() == 404 && !olderPaths.isEmpty() && path.startsWith(paths)
-                ? sender.send(request(olderPaths + path.substring(paths.length())).POST(json))
-                : response;
+        long deadline = System.nanoTime() + timeout.toNanos();
+        HttpConnection connection = CONNECTIONS.to(server, timeout);
+        try {
+            HttpConnection.Response response = connection.ask(method, path, body, deadline);
+            if (response.status != 404 || olderPaths.isEmpty() || !path.startsWith(paths)) {
+                return reader.read(connection, response);
+            }
+            var unused = response.readAllBytes();
+            release(connection, response);
+        } catch (IOException e) {
+            CONNECTIONS.failed(connection);
+            throw e;
+        }
+        Duration left = Duration.ofNanos(deadline - System.nanoTime());
+        String older = olderPaths + path.substring(paths.length());
+        return new JsonApi(server).ask(method, older, body, left, reader);
     }
 
-    private static JsonNode answer(HttpResponse<String> response) throws IOException {
-        if (response.statusCode() != 200) {
-            throw new IOException(
-                    "HTTP %s: %s".formatted(response.statusCode(), response.body().strip()));
+    private static JsonNode answer(HttpConnection connection, HttpConnection.Response response)
+            throws IOException {
+        if (response.status != 200) {
+            String text = new String(response.readAllBytes(), StandardCharsets.UTF_8);
+            throw new IOException("HTTP %s: %s".formatted(response.status, text.strip()));
         }
-        return JSON.readTree(response.body());
+        JsonNode answer = JSON.readTree(response.readAllBytes());
+        release(connection, response);
+        return answer;
+    }
+
+    /// Call it when the whole response has been read.
+    private static void release(HttpConnection connection, HttpConnection.Response response) {
+        if (response.isLast()) {
+            connection.close();
+        } else {
+            CONNECTIONS.keep(connection);
+        }
     }
 }

@@ -1,0 +1,161 @@
+package dev.ordeal.systems.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.systems.NodeSocket;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketTimeoutException;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Locale;
+
+/// A connection to a server of HTTP/1.1 that carries one request at a time, on the caller's thread. The JDK's client hands each
+/// request from thread to thread, which takes a sixth of a run of etcd in virtual time.
+final class HttpConnection extends NodeSocket {
+    final Address server;
+
+    /// When the time for the current request is over.
+    private long deadlineNanos;
+
+    HttpConnection(Address server, Duration timeout) throws IOException {
+        super(server, timeout);
+        this.server = server;
+    }
+
+    /// Sends a request, and reads the head of its response.
+    ///
+    /// @param json the body; empty: there is none
+    /// @throws HttpTimeoutException after the deadline, here or when the body is read
+    Response ask(String method, String path, byte[] json, long deadlineNanos) throws IOException {
+        this.deadlineNanos = deadlineNanos;
+        String head = method + " " + path + " HTTP/1.1\r\nHost: " + server + "\r\n";
+        if (json.length > 0) {
+            head += "Content-Type: application/json\r\nContent-Length: " + json.length + "\r\n";
+        }
+        byte[] headBytes = (head + "\r\n").getBytes(UTF_8);
+        byte[] request = Arrays.copyOf(headBytes, headBytes.length + json.length);
+        System.arraycopy(json, 0, request, headBytes.length, json.length);
+        send(request);
+        return new Response();
+    }
+
+    private interface Reading<T> {
+        T get() throws IOException;
+    }
+
+    private <T> T inTime(Reading<T> reading) throws IOException {
+        long left = deadlineNanos - System.nanoTime();
+        try {
+            if (left > 0) {
+                waitFor(Duration.ofNanos(left));
+                return reading.get();
+            }
+        } catch (SocketTimeoutException e) {
+            // The same as a deadline that had passed before.
+        }
+        throw new HttpTimeoutException("request timed out");
+    }
+
+    private long number(String text, int radix) throws IOException {
+        try {
+            return Long.parseUnsignedLong(text.strip(), radix);
+        } catch (NumberFormatException e) {
+            throw new IOException(server + " does not answer in HTTP: " + text, e);
+        }
+    }
+
+    /// The status of a response, and its body. Closing it closes the connection.
+    final class Response extends InputStream {
+        private static final long UNTIL_CLOSED = Long.MAX_VALUE;
+
+        final int status;
+        private boolean isLast;
+        private boolean hasMoreChunks;
+
+        /// Of the body, or of its current chunk.
+        private long bytesLeft = UNTIL_CLOSED;
+
+        private Response() throws IOException {
+            String first = nextLine();
+            String[] words = first.split(" ", 3);
+            status = (int) number(words.length < 2 ? first : words[1], 10);
+            isLast = !words[0].equals("HTTP/1.1");
+            for (String line = nextLine(); !line.isEmpty(); line = nextLine()) {
+                header(line.toLowerCase(Locale.ROOT));
+            }
+            if (hasMoreChunks || status == 204) {
+                bytesLeft = 0;
+            }
+            isLast |= bytesLeft == UNTIL_CLOSED;
+        }
+
+        private void header(String line) throws IOException {
+            int colon = line.indexOf(':');
+            String value = line.substring(colon + 1);
+            switch (line.substring(0, Math.max(colon, 0))) {
+                case "content-length" -> bytesLeft = number(value, 10);
+                case "transfer-encoding" -> hasMoreChunks = value.contains("chunked");
+                case "connection" -> isLast |= value.contains("close");
+                default -> {}
+            }
+        }
+
+        /// Whether the server takes no further request on this connection.
+        boolean isLast() {
+            return isLast;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int most) throws IOException {
+            if (most == 0) {
+                return 0;
+            }
+            if (bytesLeft == 0 && hasMoreChunks) {
+                beginChunk();
+            }
+            if (bytesLeft == 0) {
+                return -1;
+            }
+            int count = inTime(() -> in.read(into, offset, (int) Math.min(most, bytesLeft)));
+            if (bytesLeft == UNTIL_CLOSED) {
+                return count;
+            }
+            if (count < 0) {
+                throw new EOFException("the node closed the connection");
+            }
+            bytesLeft -= count;
+            return count;
+        }
+
+        private void beginChunk() throws IOException {
+            String line = nextLine();
+            if (line.isEmpty()) {
+                line = nextLine(); // The first one ended the chunk before.
+            }
+            bytesLeft = number(line.split(";", 2)[0], 16);
+            hasMoreChunks = bytesLeft > 0;
+            while (!hasMoreChunks && !line.isEmpty()) {
+                line = nextLine(); // Trailers
+            }
+        }
+
+        private String nextLine() throws IOException {
+            return inTime(HttpConnection.this::line);
+        }
+
+        @Override
+        public void close() {
+            HttpConnection.this.close();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.ordeal.systems.http;
+
+import dev.ordeal.nemesis.system.Address;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.http.HttpConnectTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Keeps connections for the next request.
+final class HttpConnections {
+    /// Nobody notices when a server closes an idle connection, and the outcome of a request on it is unknown. So they are kept for
+    /// less time than a node needs to restart.
+    private static final long IDLE_NANOS = 250_000_000L;
+
+    private record Idle(HttpConnection connection, long sinceNanos) {}
+
+    /// The oldest first.
+    private final List<Idle> idle = new ArrayList<>();
+
+    /// An idle connection, or a new one.
+    ///
+    /// @throws ConnectException if there is none, or [HttpConnectTimeoutException]: nothing was sent then
+    HttpConnection to(Address server, Duration timeout) throws IOException {
+        Optional<HttpConnection> kept = take(server);
+        try {
+            return kept.isPresent() ? kept.get() : new HttpConnection(server, timeout);
+        } catch (SocketTimeoutException e) {
+            throw new HttpConnectTimeoutException("no connection to " + server + " in time");
+        } catch (IOException e) {
+            throw new ConnectException(e.getMessage());
+        }
+    }
+
+    private synchronized Optional<HttpConnection> take(Address server) {
+        long now = System.nanoTime();
+        close(each -> now - each.sinceNanos > IDLE_NANOS);
+        for (int i = idle.size() - 1; i >= 0; i--) {
+            if (idle.get(i).connection.server.equals(server)) {
+                return Optional.of(idle.remove(i).connection);
+            }
+        }
+        return Optional.empty();
+    }
+
+    synchronized void keep(HttpConnection connection) {
+        idle.add(new Idle(connection, System.nanoTime()));
+    }
+
+    /// Closes a connection that has failed, and the idle ones to its server, which would fail, too.
+    synchronized void failed(HttpConnection connection) {
+        connection.close();
+        close(each -> each.connection.server.equals(connection.server));
+    }
+
+    private void close(Predicate<Idle> unwanted) {
+        for (var each = idle.iterator(); each.hasNext(); ) {
+            Idle next = each.next();
+            if (unwanted.test(next)) {
+                next.connection.close();
+                each.remove();
+            }
+        }
+    }
+}
