@@ -243,24 +243,31 @@ static void network(uint32_t address) {
 // The kernel carries these out by itself: they concern only the memory, the signals' handlers and the rights of their own process, or
 // read what nobody changes.
 static const short quiet[] = {
-  __NR_lseek, __NR_mprotect, __NR_munmap, __NR_brk, __NR_rt_sigaction, __NR_rt_sigprocmask, __NR_rt_sigreturn, __NR_pread64,
-  __NR_access, __NR_mremap, __NR_mincore, __NR_madvise, __NR_getpid, __NR_getcwd, __NR_chdir, __NR_fchdir, __NR_readlink, __NR_umask,
+  __NR_lseek, __NR_munmap, __NR_brk, __NR_rt_sigaction, __NR_rt_sigprocmask, __NR_rt_sigreturn, __NR_pread64,
+  __NR_access, __NR_mincore, __NR_madvise, __NR_getpid, __NR_getcwd, __NR_chdir, __NR_fchdir, __NR_readlink, __NR_umask,
   __NR_getrlimit, __NR_getuid, __NR_getgid, __NR_geteuid, __NR_getegid, __NR_getppid, __NR_getpgrp, __NR_getpgid, __NR_getsid,
   __NR_getgroups, __NR_getresuid, __NR_getresgid, __NR_sigaltstack, __NR_arch_prctl, __NR_gettid, __NR_set_robust_list, __NR_fadvise64,
   __NR_readlinkat, __NR_faccessat, __NR_prlimit64, __NR_faccessat2, __NR_membarrier, __NR_capget, __NR_getpriority,
   __NR_sched_getparam, __NR_sched_getscheduler, __NR_sched_get_priority_max, __NR_sched_get_priority_min, __NR_mlock, __NR_munlock,
-  __NR_mlock2, __NR_get_mempolicy, __NR_mbind, __NR_pkey_alloc, __NR_pkey_free, __NR_pkey_mprotect, __NR_fgetxattr, __NR_getxattr,
+  __NR_mlock2, __NR_get_mempolicy, __NR_mbind, __NR_pkey_alloc, __NR_pkey_free, __NR_fgetxattr, __NR_getxattr,
   __NR_lgetxattr, __NR_listxattr, __NR_flistxattr, __NR_llistxattr, __NR_uname,
 };
 
 static long install_filter(void) {
   enum { COUNT = sizeof quiet / sizeof *quiet };
-  static struct sock_filter code[COUNT + 16];
+  static struct sock_filter code[COUNT + 24];
   int k = 0;
   code[k++] = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
   // By rseq the kernel would write into the program's memory on which real processor it runs. Programs do without.
   code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, __NR_rseq, 0, 1);
   code[k++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | 38 /* ENOSYS */);
+  // Memory that becomes writable may be a file.
+  code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, __NR_mprotect, 1, 0);
+  code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, __NR_pkey_mprotect, 0, 4);
+  code[k++] = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[2]));
+  code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, 0x2 /* PROT_WRITE */, 0, 1);
+  code[k++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
+  code[k++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
   // Memory: only where a file becomes code, which may read the processor's clock, or is shared.
   code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, __NR_mmap, 0, 6);
   code[k++] = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[3]));

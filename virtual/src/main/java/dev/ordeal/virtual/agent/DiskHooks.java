@@ -67,6 +67,9 @@ public final class DiskHooks {
     static final int TRUNCATES = LINUX ? 0x200 : 0x400;
     static final int WRITES = 3;
 
+    /// `O_DSYNC` and `O_SYNC`
+    private static final int SYNCS = LINUX ? 0x1000 : 0x40_0080;
+
     private DiskHooks() {}
 
     /// The node whose code runs; null outside of nodes, and while a disk itself works on files.
@@ -100,12 +103,16 @@ public final class DiskHooks {
 
     private static void opened(FileDescriptor descriptor, Path path, boolean syncs) {
         VirtualNode node = node();
-        node.files.opened(descriptor, node.disk.opened(path, syncs));
+        node.files.opened(descriptor, node.disk.opened(path), syncs);
     }
 
     public static void open(Object path, int flags, int mode) {
         if ((flags & WRITES) != 0) {
-            opens(path(path), (flags & CREATES) != 0, (flags & TRUNCATES) != 0);
+            node().files.lastOpenedToSync = (flags & SYNCS) != 0;
+            opens(
+                    path(path),
+                    (flags & CREATES) != 0,
+                    (flags & (TRUNCATES | EXCLUSIVE)) == TRUNCATES);
         }
     }
 
@@ -124,7 +131,7 @@ public final class DiskHooks {
 
     public static void open(
             Object descriptor, Object path, boolean reads, boolean writes, Object pool) {
-        open(descriptor, path, reads, writes, false, false, null);
+        open(descriptor, path, reads, writes, node().files.lastOpenedToSync, false, null);
     }
 
     /// RandomAccessFile: 2 is for writing, 4 and 8 sync each write.
@@ -158,7 +165,10 @@ public final class DiskHooks {
             Simulation.inside().passes(disk.extraNanos());
             disk.checkWrite(file, from.get() + count);
         }
-        if (file.isWatched()) {
+        if (node.files.syncsEachWrite(descriptor)) {
+            long at = from.get();
+            tell(each -> each.writesThrough(file, at, at + count));
+        } else if (file.isWatched()) {
             long at = from.get();
             tell(each -> each.changes(file, at, at + count));
         }
@@ -316,7 +326,9 @@ public final class DiskHooks {
     }
 
     public static void link(Object existing, Object path) {
-        creates(path);
+        Path from = path(existing);
+        Path to = path(path);
+        tell(disk -> disk.links(from, to));
     }
 
     public static void symlink(Object target, Object path) {

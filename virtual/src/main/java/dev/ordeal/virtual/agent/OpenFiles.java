@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.function.Consumer;
@@ -25,8 +27,14 @@ final class OpenFiles {
     private final Disk disk;
     private final Map<FileDescriptor, DiskFile> open = new WeakHashMap<>();
 
+    /// Those by which each write is a sync too.
+    private final Set<FileDescriptor> syncing = Collections.newSetFromMap(new WeakHashMap<>());
+
     /// Parts of files that are memory of the program, by their addresses.
     private final TreeMap<Long, Mapping> mappings = new TreeMap<>();
+
+    /// Whether the file that the program opened last was to sync each write. Not all channels are told so.
+    boolean lastOpenedToSync;
 
     private final List<Channel> locked = new ArrayList<>();
 
@@ -58,8 +66,15 @@ final class OpenFiles {
     }
 
     /// A file that can be written has this descriptor.
-    void opened(FileDescriptor descriptor, DiskFile file) {
+    void opened(FileDescriptor descriptor, DiskFile file, boolean syncs) {
         open.put(descriptor, file);
+        if (syncs) {
+            syncing.add(descriptor);
+        }
+    }
+
+    boolean syncsEachWrite(FileDescriptor descriptor) {
+        return syncing.contains(descriptor);
     }
 
     @Nullable DiskFile file(FileDescriptor descriptor) {

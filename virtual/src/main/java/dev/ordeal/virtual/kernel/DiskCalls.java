@@ -1,13 +1,17 @@
 package dev.ordeal.virtual.kernel;
 
 import dev.ordeal.virtual.world.Disk;
+import dev.ordeal.virtual.world.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// What programs change on the disk of their machine. The disk is told first, so that it can fail, take its time, and undo later what was
+/// What programs change in the files on the disk of their machine. The disk is told first, so that it can fail, take its time, and undo later what was
 /// not synced. Then the kernel does it.
 final class DiskCalls {
     /// The call has nothing to do with the disk.
@@ -16,19 +20,22 @@ final class DiskCalls {
     private static final int HERE = -100;
 
     /// A change of a file takes much longer than other calls, and programs are killed in the midst of several.
-    private static final long CHANGE_NANOS = 10_000;
+    static final long CHANGE_NANOS = 10_000;
 
     // Of open
-    private static final int WRITES = 0x3;
-    private static final int CREATES = 0x40;
-    private static final int TRUNCATES = 0x200;
     private static final int APPENDS = 0x400;
     private static final int SYNCS = 0x1000;
 
-    private static final int KIND = 0xf000;
-    private static final int NAMED_PIPE = 0x1000;
-    private static final int REMOVES_FOLDER = 0x200;
-    private static final int PATH_ONLY = 0x20_0000;
+    // Of pwritev2
+    private static final int WRITE_SYNCS = 0x2 | 0x4;
+    private static final int WRITE_APPENDS = 0x10;
+
+    // Of fallocate
+    private static final int KEEPS_SIZE = 0x1;
+    private static final int ZEROES = 0x2 | 0x10;
+
+    // Of msync, mmap and mprotect
+    private static final int WAITS_FOR_DISK = 0x4;
     private static final int SHARED = 0x1;
     private static final int WRITABLE = 0x2;
     private static final int ANONYMOUS = 0x20;
@@ -44,71 +51,38 @@ final class DiskCalls {
     private final LinuxProgram program;
     private final Paths paths;
     private final FileView view;
-    private final NamedPipes pipes;
     private final Disk disk;
 
-    DiskCalls(LinuxProgram program, Paths paths, MachineState machine) {
+    DiskCalls(LinuxProgram program, Paths paths, FileView view) {
         this.program = program;
         this.paths = paths;
-        view = machine.view;
-        pipes = machine.pipes;
+        this.view = view;
         disk = program.disk;
     }
 
     long answer(LinuxThread thread) {
-        long answer = answerTo(thread);
-        if (answer != OTHER) {
-            program.passes(CHANGE_NANOS);
-        }
-        return answer;
-    }
-
-    private long answerTo(LinuxThread thread) {
         long[] a = thread.arguments;
         LinuxProcess process = thread.process;
         Memory memory = thread.memory();
         return switch (thread.call) {
             case SystemCall.WRITE, SystemCall.WRITEV -> write(thread, (int) a[0], -1, size(thread));
-            case SystemCall.PWRITE64, SystemCall.PWRITEV, SystemCall.PWRITEV2 ->
+            case SystemCall.PWRITE64, SystemCall.PWRITEV ->
                     write(thread, (int) a[0], a[3], size(thread));
-            case SystemCall.FALLOCATE -> write(thread, (int) a[0], a[2], a[3]);
+            case SystemCall.PWRITEV2 -> write(thread, (int) a[0], a[3], size(thread), (int) a[5]);
+            case SystemCall.FALLOCATE -> allocate(thread, (int) a[1], a[2], a[2] + a[3]);
             case SystemCall.FTRUNCATE -> truncate(file(process, (int) a[0]), a[1]);
             case SystemCall.TRUNCATE -> {
-                Path path = path(process, HERE, memory.text(a[0]));
+                Path path = path(process, Paths.absolute(process, HERE, memory.text(a[0])));
                 yield path == null ? Calls.BY_KERNEL : truncate(opened(path, 0), a[1]);
             }
-            case SystemCall.FSYNC, SystemCall.FDATASYNC, SystemCall.SYNC_FILE_RANGE ->
-                    sync(thread, (int) a[0]);
-            case SystemCall.SYNC, SystemCall.SYNCFS, SystemCall.MSYNC -> sync(thread, -1);
-            case SystemCall.MKDIR -> create(thread, path(process, HERE, memory.text(a[0])));
-            case SystemCall.MKDIRAT -> create(thread, path(process, a[0], memory.text(a[1])));
-            case SystemCall.MKNOD -> createNode(thread, HERE, a[0], a[1]);
-            case SystemCall.MKNODAT -> createNode(thread, a[0], a[1], a[2]);
-            case SystemCall.SYMLINK -> create(thread, path(process, HERE, memory.text(a[1])));
-            case SystemCall.SYMLINKAT -> create(thread, path(process, a[1], memory.text(a[2])));
-            case SystemCall.LINK ->
-                    link(
-                            thread,
-                            path(process, HERE, memory.text(a[0])),
-                            path(process, HERE, memory.text(a[1])));
-            case SystemCall.LINKAT ->
-                    link(
-                            thread,
-                            path(process, a[0], memory.text(a[1])),
-                            path(process, a[2], memory.text(a[3])));
-            case SystemCall.UNLINK, SystemCall.RMDIR ->
-                    delete(thread, path(process, HERE, memory.text(a[0])));
-            case SystemCall.UNLINKAT -> delete(thread, path(process, a[0], memory.text(a[1])));
-            case SystemCall.RENAME ->
-                    rename(
-                            thread,
-                            path(process, HERE, memory.text(a[0])),
-                            path(process, HERE, memory.text(a[1])));
-            case SystemCall.RENAMEAT, SystemCall.RENAMEAT2 ->
-                    rename(
-                            thread,
-                            path(process, a[0], memory.text(a[1])),
-                            path(process, a[2], memory.text(a[3])));
+            case SystemCall.FSYNC, SystemCall.FDATASYNC ->
+                    sync(thread, () -> syncFile(process, (int) a[0]));
+            case SystemCall.SYNC, SystemCall.SYNCFS -> sync(thread, this::syncAll);
+            case SystemCall.MSYNC ->
+                    (a[2] & WAITS_FOR_DISK) == 0
+                            ? 0
+                            : sync(thread, () -> syncMemory(process, a[0], a[0] + a[1]));
+            case SystemCall.SYNC_FILE_RANGE -> 0; // It promises nothing about a loss of power.
             case SystemCall.UTIMENSAT -> times(thread, a[0], a[1], a[2], 1);
             case SystemCall.FUTIMESAT -> times(thread, a[0], a[1], a[2], 1_000);
             case SystemCall.UTIMES -> times(thread, HERE, a[0], a[1], 1_000);
@@ -125,7 +99,7 @@ final class DiskCalls {
 
     /// How much room there is: the same on each machine that runs it.
     private long space(LinuxThread thread, String name) {
-        Path path = paths.onDisk(name);
+        Path path = path(thread.process, name);
         if (path == null || !Linux.exists(path.toString())) {
             return Calls.BY_KERNEL;
         }
@@ -138,8 +112,8 @@ final class DiskCalls {
         return 0;
     }
 
-    private @Nullable Path path(LinuxProcess process, long folder, String name) {
-        return paths.onDisk(Paths.absolute(process, folder, name));
+    private @Nullable Path path(LinuxProcess process, String name) {
+        return paths.onDisk(Paths.resolved(process, name, true));
     }
 
     private static long size(LinuxThread thread) {
@@ -159,59 +133,7 @@ final class DiskCalls {
         return true;
     }
 
-    // Opening
-
-    long open(LinuxThread thread, String name, long flags) {
-        if (!pipes.isEmpty()) {
-            Path path = paths.onDisk(name);
-            Pipe pipe = pipe(path);
-            if (path != null && pipe != null) {
-                return pipes.open(thread, pipe, path.toString(), flags);
-            }
-        }
-        boolean writes = (flags & WRITES) != 0;
-        boolean creates = (flags & CREATES) != 0;
-        if (!writes && !creates) {
-            return Calls.BY_KERNEL;
-        }
-        Path path = paths.onDisk(name);
-        if (path == null) {
-            refuses(name);
-            return Calls.BY_KERNEL;
-        }
-        program.passes(CHANGE_NANOS);
-        boolean truncates = (flags & TRUNCATES) != 0;
-        boolean isNew = creates && !Linux.exists(path.toString());
-        try {
-            if (isNew) {
-                disk.checkWrite(null, 0);
-            }
-        } catch (IOException e) {
-            return error();
-        }
-        disk.opens(path, creates, truncates);
-        if (isNew || truncates) {
-            thread.afterwards(() -> {
-                touch(path);
-                if (isNew) {
-                    touch(path.getParent());
-                }
-            });
-        }
-        return Calls.BY_KERNEL;
-    }
-
-    /// The machine is read-only outside of the program's folders, but for devices and the like: the kernel refuses it.
-    private void refuses(String name) {
-        if (!name.matches("/(dev|proc|sys)/.*")) {
-            program.says(
-                    "the program wants to write "
-                            + name
-                            + ", which it cannot: it has its folder, and /tmp for itself");
-        }
-    }
-
-    private long error() {
+    static long error(Disk disk) {
         return disk.isFailing() ? LinuxError.INPUT_OUTPUT : LinuxError.NO_SPACE;
     }
 
@@ -225,8 +147,8 @@ final class DiskCalls {
         int copy = Linux.copy(process.handle, descriptor);
         if (copy >= 0) {
             String name = Linux.target("/proc/" + process.id + "/fd/" + descriptor);
-            Path path = name.startsWith("/") ? paths.onDisk(name) : null;
-            if (path != null && !name.endsWith(" (deleted)")) {
+            Path path = paths.onDisk(name);
+            if (path != null) {
                 file = opened(path, Linux.call(SystemCall.FCNTL, copy, 3, 0));
             }
             Linux.close(copy);
@@ -236,58 +158,83 @@ final class DiskCalls {
     }
 
     private OpenFile opened(Path path, long flags) {
-        boolean syncs = (flags & SYNCS) != 0;
-        int file = Linux.open(path.toString(), PATH_ONLY);
-        FileView.Inode inode = FileView.inode(file);
-        Linux.close(file);
-        return new OpenFile(inode, disk.opened(path, syncs), (flags & APPENDS) != 0, syncs);
+        return new OpenFile(
+                FileView.inode(path),
+                disk.opened(path),
+                (flags & APPENDS) != 0,
+                (flags & SYNCS) != 0);
     }
 
     // Bytes
 
     /// @param at where it writes; negative: where the descriptor is
     long write(LinuxThread thread, int descriptor, long at, long size) {
+        return write(thread, descriptor, at, size, 0);
+    }
+
+    private long write(LinuxThread thread, int descriptor, long at, long size, int flags) {
         OpenFile file = file(thread.process, descriptor);
         if (file == null) {
             return Calls.BY_KERNEL;
         }
-        if (file.disk().isWatched() || disk.isSick()) {
-            if (mustWait(thread, disk.extraNanos() + (file.syncs() ? program.syncNanos() : 0))) {
+        boolean syncs = file.syncs() || (flags & WRITE_SYNCS) != 0;
+        if (syncs || file.disk().isWatched() || disk.isSick()) {
+            if (mustWait(thread, disk.extraNanos() + (syncs ? program.syncNanos() : 0))) {
                 return Calls.WAITS;
             }
-            long from = at >= 0 ? at : position(thread.process, descriptor, file);
+            boolean appends = file.appends() || (flags & WRITE_APPENDS) != 0;
+            long from = at >= 0 && !appends ? at : position(thread.process, descriptor, appends);
             try {
                 disk.checkWrite(file.disk(), from + size);
             } catch (IOException e) {
-                return error();
+                return error(disk);
             }
-            disk.changes(file.disk(), from, from + size);
+            if (syncs) {
+                disk.writesThrough(file.disk(), from, from + size);
+            } else {
+                disk.changes(file.disk(), from, from + size);
+            }
         }
         view.changed(file.inode(), program.time(0));
         return Calls.BY_KERNEL;
     }
 
-    private static long position(LinuxProcess process, int descriptor, OpenFile file) {
+    /// Where a descriptor is, or where its file ends.
+    private static long position(LinuxProcess process, int descriptor, boolean atEnd) {
         int copy = Linux.copy(process.handle, descriptor);
-        try {
-            long here = Linux.call(SystemCall.LSEEK, copy, 0, 1);
-            if (!file.appends()) {
-                return here;
-            }
-            long end = Linux.call(SystemCall.LSEEK, copy, 0, 2);
-            long unused = Linux.call(SystemCall.LSEEK, copy, here, 0);
-            return end;
-        } finally {
-            Linux.close(copy);
+        long position = atEnd ? FileView.size(copy) : Linux.call(SystemCall.LSEEK, copy, 0, 1);
+        Linux.close(copy);
+        return position;
+    }
+
+    private long allocate(LinuxThread thread, int mode, long from, long to) {
+        int descriptor = (int) thread.arguments[0];
+        OpenFile file = file(thread.process, descriptor);
+        if (file == null || from < 0 || to <= from) {
+            return Calls.BY_KERNEL;
         }
+        if ((mode & ~(KEEPS_SIZE | ZEROES)) != 0) {
+            program.lacks("fallocate with the mode " + mode);
+            return LinuxError.NOT_SUPPORTED;
+        }
+        try {
+            disk.checkWrite(file.disk(), to);
+        } catch (IOException e) {
+            return error(disk);
+        }
+        if ((mode & ZEROES) != 0) {
+            disk.changes(file.disk(), from, to);
+        }
+        boolean grows = (mode & KEEPS_SIZE) == 0 && to > position(thread.process, descriptor, true);
+        return grows ? truncate(file, to) : Calls.BY_KERNEL;
     }
 
     private long truncate(@Nullable OpenFile file, long size) {
-        if (file != null) {
+        if (file != null && size >= 0) {
             try {
                 disk.checkWrite(file.disk(), size);
             } catch (IOException e) {
-                return error();
+                return error(disk);
             }
             disk.changes(file.disk(), size, Long.MAX_VALUE);
             view.changed(file.inode(), program.time(0));
@@ -295,20 +242,58 @@ final class DiskCalls {
         return Calls.BY_KERNEL;
     }
 
+    // Mapped files
+
     long maps(LinuxThread thread) {
         long[] a = thread.arguments;
-        if ((a[3] & SHARED) != 0 && (a[3] & ANONYMOUS) == 0 && (a[2] & WRITABLE) != 0) {
-            OpenFile file = file(thread.process, (int) a[4]);
+        if ((a[3] & SHARED) != 0 && (a[3] & ANONYMOUS) == 0) {
+            thread.process.sharedFiles = null;
+            OpenFile file = (a[2] & WRITABLE) == 0 ? null : file(thread.process, (int) a[4]);
             if (file != null) {
-                disk.maps(file.disk(), a[5], a[5] + a[1]);
+                disk.maps(file.disk(), a[5], a[5] + wholePages(a[1]));
             }
         }
         return Calls.BY_KERNEL;
     }
 
+    private static long wholePages(long size) {
+        return Math.ceilDiv(size, BLOCK_BYTES) * BLOCK_BYTES;
+    }
+
+    /// `mprotect` makes memory writable, or `mremap` makes it larger. Nearly always it is no file.
+    void remaps(LinuxThread thread) {
+        long[] a = thread.arguments;
+        LinuxProcess process = thread.process;
+        boolean grows = thread.call == SystemCall.MREMAP;
+        long end = a[0] + (grows ? 1 : wholePages(a[1]));
+        if (process.sharedFiles == null) {
+            process.sharedFiles = sharedFiles(process);
+        }
+        if (process.sharedFiles.stream().noneMatch(each -> each.overlaps(a[0], end))) {
+            return;
+        }
+        for (MemoryMap.Region each : sharedFiles(process)) {
+            if (each.overlaps(a[0], end) && (!grows || each.isWritable())) {
+                long from = each.inFile(a[0]);
+                disk.maps(file(each), from, grows ? from + wholePages(a[2]) : each.inFile(end));
+            }
+        }
+        process.sharedFiles = null;
+    }
+
+    private List<MemoryMap.Region> sharedFiles(LinuxProcess process) {
+        return MemoryMap.of(process.id).stream()
+                .filter(each -> each.isShared() && paths.onDisk(each.name()) != null)
+                .toList();
+    }
+
+    private DiskFile file(MemoryMap.Region shared) {
+        return disk.opened(Objects.requireNonNull(paths.onDisk(shared.name())));
+    }
+
     // Syncs: the real disk need not sync, because nothing here outlives the machine that runs it
 
-    private long sync(LinuxThread thread, int descriptor) {
+    private long sync(LinuxThread thread, LongSupplier sync) {
         if (disk.holds()) {
             thread.looksAgainIn(1_000_000);
             return Calls.WAITS;
@@ -321,125 +306,34 @@ final class DiskCalls {
         } catch (IOException e) {
             return LinuxError.INPUT_OUTPUT;
         }
-        if (descriptor < 0) {
-            if (thread.call == SystemCall.MSYNC) {
-                syncMemory(thread.process, thread.arguments[0], thread.arguments[1]);
-            }
-            return 0;
-        }
-        OpenFile file = file(thread.process, descriptor);
+        return sync.getAsLong();
+    }
+
+    private long syncAll() {
+        disk.synced();
+        return 0;
+    }
+
+    private long syncFile(LinuxProcess process, int descriptor) {
+        OpenFile file = file(process, descriptor);
         if (file != null) {
             disk.synced(file.disk());
             return 0;
         }
-        String name = Linux.target("/proc/" + thread.process.id + "/fd/" + descriptor);
-        Path path = name.startsWith("/") ? paths.onDisk(name) : null;
-        if (path != null) {
-            disk.synced(path);
-        }
-        return name.isEmpty() ? LinuxError.BAD_DESCRIPTOR : 0;
+        boolean isOpen = !Linux.target("/proc/" + process.id + "/fd/" + descriptor).isEmpty();
+        return isOpen ? 0 : LinuxError.BAD_DESCRIPTOR;
     }
 
-    private void syncMemory(LinuxProcess process, long address, long size) {
-        for (MemoryMap.Region each : MemoryMap.of(process.id)) {
-            Path path = paths.onDisk(each.name());
-            if (address < each.to() && address + size > each.from() && path != null) {
-                long from = each.offset() + Math.max(0, address - each.from());
-                disk.synced(disk.opened(path, false), from, from + size);
+    private long syncMemory(LinuxProcess process, long from, long to) {
+        if (from % BLOCK_BYTES != 0) {
+            return LinuxError.INVALID;
+        }
+        for (MemoryMap.Region each : sharedFiles(process)) {
+            if (each.overlaps(from, to)) {
+                disk.synced(file(each), each.inFile(from), each.inFile(to));
             }
         }
-    }
-
-    // Names
-
-    private void touch(@Nullable Path path) {
-        int file = path == null ? -1 : Linux.open(path.toString(), PATH_ONLY);
-        if (file >= 0) {
-            view.changed(FileView.inode(file), program.time(0));
-            Linux.close(file);
-        }
-    }
-
-    private long create(LinuxThread thread, @Nullable Path path) {
-        return link(thread, null, path);
-    }
-
-    /// @param from the other name of the file; null if it is a new one
-    private long link(LinuxThread thread, @Nullable Path from, @Nullable Path path) {
-        if (path != null) {
-            try {
-                disk.checkWrite(null, 0);
-            } catch (IOException e) {
-                return error();
-            }
-            if (from == null) {
-                disk.createsName(path);
-            } else {
-                disk.links(from, path);
-            }
-            thread.afterwards(() -> {
-                touch(path);
-                touch(path.getParent());
-            });
-        }
-        return Calls.BY_KERNEL;
-    }
-
-    private long createNode(LinuxThread thread, long folder, long name, long mode) {
-        Path path = path(thread.process, folder, thread.memory().text(name));
-        long answer = create(thread, path);
-        if (path != null && (mode & KIND) == NAMED_PIPE && answer == Calls.BY_KERNEL) {
-            thread.afterwards(() -> {
-                touch(path);
-                touch(path.getParent());
-                addPipe(path);
-            });
-        }
-        return answer;
-    }
-
-    private void addPipe(Path path) {
-        int file = Linux.open(path.toString(), PATH_ONLY);
-        if (FileView.isPipe(file)) {
-            pipes.add(FileView.inode(file));
-        }
-        Linux.close(file);
-    }
-
-    /// The named pipe at a path; null if there is none.
-    private @Nullable Pipe pipe(@Nullable Path path) {
-        int file = path == null || pipes.isEmpty() ? -1 : Linux.open(path.toString(), PATH_ONLY);
-        if (file < 0) {
-            return null;
-        }
-        Pipe pipe = FileView.isPipe(file) ? pipes.get(FileView.inode(file)) : null;
-        Linux.close(file);
-        return pipe;
-    }
-
-    private long delete(LinuxThread thread, @Nullable Path path) {
-        if (path != null) {
-            boolean folder =
-                    thread.call == SystemCall.RMDIR
-                            || (thread.call == SystemCall.UNLINKAT
-                                    && (thread.arguments[2] & REMOVES_FOLDER) != 0);
-            if (!folder || Linux.isEmptyFolder(path.toString())) {
-                disk.deletes(path);
-            }
-            thread.afterwards(() -> touch(path.getParent()));
-        }
-        return Calls.BY_KERNEL;
-    }
-
-    private long rename(LinuxThread thread, @Nullable Path from, @Nullable Path to) {
-        if (from != null && to != null) {
-            disk.renames(from, to);
-            thread.afterwards(() -> {
-                touch(from.getParent());
-                touch(to.getParent());
-            });
-        }
-        return Calls.BY_KERNEL;
+        return 0;
     }
 
     // Times that a program sets

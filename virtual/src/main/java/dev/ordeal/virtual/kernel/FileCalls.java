@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.List;
 
-/// Files, for whoever asks. The kernel has them, in the folders that the machine shows. What is written is the concern of [DiskCalls].
+/// Files, for whoever asks. The kernel has them, in the folders that the machine shows. What is changed is the concern of [DiskCalls] and [NameCalls].
 /// Calls that nobody answers are named.
 final class FileCalls {
     private static final int CLOSES_ON_EXEC = 0x80000;
@@ -12,12 +12,13 @@ final class FileCalls {
     private static final int DO_NOT_FOLLOW = 0x100;
     private static final int EMPTY_PATH = 0x1000;
     private static final int HERE = -100;
+    private static final int SET_STATUS = 4;
 
     /// What the kernel does rightly by itself, for files and for the process that asks.
     private static final BitSet KNOWN =
             SystemCall.numbers(
                     """
-                    openat2 getdents preadv preadv2 chmod fchmod fchmodat chown fchown lchown fchownat fcntl
+                    getdents preadv preadv2 chmod fchmod fchmodat chown fchown lchown fchownat fcntl
                     setxattr lsetxattr fsetxattr removexattr lremovexattr fremovexattr memfd_create readahead
                     execve execveat fork vfork clone exit exit_group restart_syscall
                     setpgid setsid setuid setgid setreuid setregid setresuid setresgid setgroups setfsuid setfsgid capset prctl
@@ -31,6 +32,7 @@ final class FileCalls {
     private final LinuxProgram program;
     private final Paths paths;
     private final DiskCalls disk;
+    private final NameCalls names;
     private final MachineState machine;
     private final FileView view;
     private final long begun;
@@ -40,7 +42,8 @@ final class FileCalls {
         paths = new Paths(folders);
         machine = MachineState.of(program.host);
         view = machine.view;
-        disk = new DiskCalls(program, paths, machine);
+        disk = new DiskCalls(program, paths, view);
+        names = new NameCalls(program, paths, machine);
         begun = program.time(0);
     }
 
@@ -59,6 +62,7 @@ final class FileCalls {
             case SystemCall.OPEN -> open(thread, HERE, a[0], a[1]);
             case SystemCall.CREAT -> open(thread, HERE, a[0], 0x241);
             case SystemCall.OPENAT -> open(thread, a[0], a[1], a[2]);
+            case SystemCall.OPENAT2 -> open(thread, a[0], a[1], thread.memory().i64(a[2]));
             case SystemCall.STAT -> status(thread, HERE, a[0], 0, a[1]);
             case SystemCall.LSTAT -> status(thread, HERE, a[0], DO_NOT_FOLLOW, a[1]);
             case SystemCall.NEWFSTATAT -> status(thread, a[0], a[1], a[3], a[2]);
@@ -66,10 +70,7 @@ final class FileCalls {
             case SystemCall.FSTAT -> status(process, (int) a[0], thread, a[1]);
             case SystemCall.GETDENTS64 -> names(process, a);
             case SystemCall.FLOCK -> locks().whole(thread);
-            case SystemCall.FCNTL ->
-                    a[1] == 6 || a[1] == 7 || a[1] == 37 || a[1] == 38
-                            ? locks().range(thread)
-                            : Calls.BY_KERNEL;
+            case SystemCall.FCNTL -> control(thread);
             case SystemCall.INOTIFY_INIT, SystemCall.INOTIFY_INIT1 -> {
                 long flags = thread.call == SystemCall.INOTIFY_INIT1 ? a[0] : 0;
                 FileNews news = new FileNews();
@@ -79,7 +80,11 @@ final class FileCalls {
             }
             default -> {
                 long answer = disk.answer(thread);
+                if (answer == DiskCalls.OTHER) {
+                    answer = names.answer(thread);
+                }
                 if (answer != DiskCalls.OTHER) {
+                    program.passes(DiskCalls.CHANGE_NANOS);
                     yield answer;
                 }
                 if (KNOWN.get(thread.call)) {
@@ -89,6 +94,14 @@ final class FileCalls {
                 yield LinuxError.NOT_THERE;
             }
         };
+    }
+
+    private long control(LinuxThread thread) {
+        long[] a = thread.arguments;
+        if (a[1] == SET_STATUS) {
+            thread.process.descriptors.closeFiles(a[0], a[0]); // It may append from now on.
+        }
+        return Locks.isSetBy((int) a[1]) ? locks().range(thread) : Calls.BY_KERNEL;
     }
 
     // Opening
@@ -117,7 +130,7 @@ final class FileCalls {
             return LinuxError.NO_ENTRY;
         }
         String text = KernelFiles.text(thread.process, path);
-        return text == null ? disk.open(thread, path, flags) : open(thread, text, closes);
+        return text == null ? names.open(thread, path, flags) : open(thread, text, closes);
     }
 
     private long open(LinuxThread thread, String text, boolean closesOnExec) {
@@ -155,6 +168,11 @@ final class FileCalls {
         return disk.maps(thread);
     }
 
+    /// A process is about to change its memory in a way that may let it write to a file.
+    void remaps(LinuxThread thread) {
+        disk.remaps(thread);
+    }
+
     // Looking
 
     private long status(LinuxThread thread, long folder, long nameAt, long flags, long to) {
@@ -168,11 +186,8 @@ final class FileCalls {
             }
         }
         String path = Paths.absolute(thread.process, folder, name);
-        if (path.startsWith("/proc") || path.startsWith("/sys") || path.startsWith("/dev/")) {
-            return Calls.BY_KERNEL;
-        }
         int file = FileView.find(thread.process, path, (flags & DO_NOT_FOLLOW) == 0);
-        return file < 0 ? file : answer(thread, file, path, to);
+        return file < 0 ? file : answer(thread, file, Linux.target("/proc/self/fd/" + file), to);
     }
 
     private long status(LinuxProcess process, int descriptor, LinuxThread thread, long to) {
@@ -186,12 +201,11 @@ final class FileCalls {
     }
 
     private long answer(LinuxThread thread, int file, String path, long to) {
-        boolean ofDisk = path.isEmpty() || path.startsWith("/memfd:") || paths.onDisk(path) != null;
+        FileView.Origin origin = new FileView.Origin(path, paths.isSimulated(path), begun);
         try {
             return thread.call == SystemCall.STATX
-                    ? view.extended(
-                            thread.process, file, to, (int) thread.arguments[3], begun, ofDisk)
-                    : view.status(thread.process, file, to, begun, ofDisk);
+                    ? view.extended(thread.process, file, to, (int) thread.arguments[3], origin)
+                    : view.status(thread.process, file, to, origin);
         } finally {
             Linux.close(file);
         }

@@ -3,6 +3,7 @@ package dev.ordeal.virtual.kernel;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +15,20 @@ import java.util.Map;
 final class FileView {
     /// @param device the number of the file system, which tells equal numbers of inodes apart
     record Inode(long device, long number) {}
+
+    /// Where a file is that a program asks about.
+    ///
+    /// @param isSimulated whether its real times mean nothing
+    /// @param usual its time then, if nobody has changed it yet
+    record Origin(String path, boolean isSimulated, long usual) {}
+
+    enum Kind {
+        MISSING,
+        FILE,
+        FOLDER,
+        PIPE,
+        OTHER
+    }
 
     private record Times(long changedNanos, long statusNanos) {}
 
@@ -31,6 +46,11 @@ final class FileView {
     private static final int FIRST_NUMBER = 1_000;
     private static final int KIND = 0xf000;
     private static final int NAMED_PIPE = 0x1000;
+    private static final int FOLDER = 0x4000;
+    private static final int FILE = 0x8000;
+    private static final int OF_LINK = 0x100;
+    private static final int HERE = -100;
+    private static final int BLOCK_BYTES = 4096;
 
     private static final Scratch STATUS = new Scratch(STATUS_X_BYTES);
     private static final Scratch NAMES = new Scratch(64 << 10);
@@ -39,6 +59,7 @@ final class FileView {
     private final Map<Inode, Times> times = new HashMap<>();
     private final Map<Inode, Integer> numbers = new HashMap<>();
     private final Map<Integer, List<Entry>> listings = new HashMap<>();
+    private int nextNumber = FIRST_NUMBER;
 
     // Finding files
 
@@ -46,6 +67,10 @@ final class FileView {
     ///
     /// @return a descriptor, or an error
     static int find(LinuxProcess process, String path, boolean follows) {
+        String ofProcess = KernelFiles.real(process, path, follows);
+        if (ofProcess != null) {
+            return Linux.open(ofProcess, PATH_ONLY | (follows ? 0 : NO_FOLLOW));
+        }
         int root = Linux.open("/proc/" + process.id + "/root", PATH_ONLY);
         if (root < 0) {
             return root;
@@ -66,8 +91,27 @@ final class FileView {
         return status(file) < 0 ? 0 : STATUS.getLong(48);
     }
 
-    static boolean isPipe(int file) {
-        return status(file) >= 0 && (STATUS.getInt(24) & KIND) == NAMED_PIPE;
+    /// Which file a name on the real disk is. A link stands for itself.
+    static Inode inode(Path path) {
+        long unused = status(path);
+        return new Inode(STATUS.getLong(0), STATUS.getLong(8));
+    }
+
+    static Kind kind(Path path) {
+        if (status(path) < 0) {
+            return Kind.MISSING;
+        }
+        return switch (STATUS.getInt(24) & KIND) {
+            case FILE -> Kind.FILE;
+            case FOLDER -> Kind.FOLDER;
+            case NAMED_PIPE -> Kind.PIPE;
+            default -> Kind.OTHER;
+        };
+    }
+
+    private static long status(Path path) {
+        return Linux.call(
+                SystemCall.NEWFSTATAT, HERE, Linux.path(path.toString()), STATUS.address, OF_LINK);
     }
 
     private static long status(int file) {
@@ -79,8 +123,7 @@ final class FileView {
     /// Answers `fstat` and its relatives.
     ///
     /// @param file a descriptor of this supervisor
-    /// @param usual the time of files on the machine's disk that nobody has changed yet
-    long status(LinuxProcess process, int file, long to, long usual, boolean ofDisk) {
+    long status(LinuxProcess process, int file, long to, Origin origin) {
         long result = status(file);
         if (result < 0) {
             return result;
@@ -88,8 +131,13 @@ final class FileView {
         byte[] bytes = STATUS.bytes(STATUS_BYTES);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Inode inode = new Inode(status.getLong(0), status.getLong(8));
-        Times at = times(inode, usual, ofDisk, nanos(status, 88));
-        status.putLong(0, 1).putLong(8, number(inode));
+        Times at = times(inode, origin, nanos(status, 88));
+        status.putLong(0, 1).putLong(8, number(inode, origin));
+        if (origin.isSimulated) {
+            int mode = status.getInt(24);
+            status.putLong(16, links(mode, status.getLong(16), origin)).putLong(56, BLOCK_BYTES);
+            putSize(status, mode, 48, 64);
+        }
         put(status, 72, at.changedNanos);
         put(status, 88, at.changedNanos);
         put(status, 104, at.statusNanos);
@@ -99,7 +147,7 @@ final class FileView {
     }
 
     /// Answers `statx`.
-    long extended(LinuxProcess process, int file, long to, int mask, long usual, boolean ofDisk) {
+    long extended(LinuxProcess process, int file, long to, int mask, Origin origin) {
         long result =
                 Linux.call(
                         SystemCall.STATX,
@@ -115,8 +163,13 @@ final class FileView {
         byte[] bytes = STATUS.bytes(STATUS_X_BYTES);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Inode inode = inode(file);
-        Times at = times(inode, usual, ofDisk, nanos(status, 112));
-        status.putLong(32, number(inode)).putInt(136, 0).putInt(140, 1);
+        Times at = times(inode, origin, nanos(status, 112));
+        status.putLong(32, number(inode, origin)).putInt(136, 0).putInt(140, 1).putLong(144, 1);
+        if (origin.isSimulated) {
+            int mode = status.getShort(28);
+            status.putInt(16, (int) links(mode, status.getInt(16), origin)).putInt(4, BLOCK_BYTES);
+            putSize(status, mode, 40, 48);
+        }
         for (int place : new int[] {64, 80, 112}) {
             put(status, place, at.changedNanos);
         }
@@ -124,6 +177,17 @@ final class FileView {
         putUsers(process, status, 20);
         process.memory.put(to, bytes);
         return 0;
+    }
+
+    /// Those of `/proc` count the processes of the real machine.
+    private static long links(int mode, long real, Origin origin) {
+        return (mode & KIND) == FOLDER && KernelFiles.isKernels(origin.path) ? 1 : real;
+    }
+
+    /// The size of a folder and the room that a file takes differ between real file systems, and with the moment at which they write.
+    private static void putSize(ByteBuffer status, int mode, int sizeAt, int sectorsAt) {
+        long size = (mode & KIND) == FOLDER ? BLOCK_BYTES : status.getLong(sizeAt);
+        status.putLong(sizeAt, size).putLong(sectorsAt, 8 * Math.ceilDiv(size, BLOCK_BYTES));
     }
 
     /// The file's user and its group.
@@ -140,17 +204,25 @@ final class FileView {
         to.putLong(at, nanos / 1_000_000_000L).putInt(at + 8, (int) (nanos % 1_000_000_000L));
     }
 
-    private Times times(Inode inode, long usual, boolean ofDisk, long real) {
+    private Times times(Inode inode, Origin origin, long real) {
         Times known = times.get(inode);
         if (known == null) {
-            long time = ofDisk ? usual : Math.min(real, usual);
+            long time = origin.isSimulated ? origin.usual : Math.min(real, origin.usual);
             known = new Times(time, time);
         }
         return known;
     }
 
+    /// The files of `/proc` get other inodes whenever the kernel has forgotten them.
+    private int number(Inode inode, Origin origin) {
+        return number(
+                Paths.isBelow(origin.path, "/proc")
+                        ? new Inode(-1, origin.path.hashCode())
+                        : inode);
+    }
+
     private int number(Inode inode) {
-        return numbers.computeIfAbsent(inode, each -> FIRST_NUMBER + numbers.size());
+        return numbers.computeIfAbsent(inode, each -> nextNumber++);
     }
 
     // What a program changes
@@ -164,7 +236,7 @@ final class FileView {
         times.put(inode, new Times(time, now));
     }
 
-    /// The last name of a file is gone. Another file can get its number.
+    /// A file is new. Whether it has the inode of a deleted one is up to the real machine, and must not show.
     void forget(Inode inode) {
         times.remove(inode);
         numbers.remove(inode);

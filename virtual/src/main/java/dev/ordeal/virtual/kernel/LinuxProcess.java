@@ -51,6 +51,9 @@ final class LinuxProcess {
     /// The regions of code that [Preparation] has seen.
     final Set<Long> scanned = new HashSet<>();
 
+    /// Covers where it shares memory with files of the disk; null if that has to be looked up.
+    @Nullable List<MemoryMap.Region> sharedFiles;
+
     private @Nullable Users users;
     private @Nullable Users groups;
     private int memoryFile = -1;

@@ -20,6 +20,14 @@ final class Locks {
 
     private final Set<LinuxThread> waiting = new LinkedHashSet<>();
 
+    /// Whether a command of `fcntl` takes or gives back a lock.
+    static boolean isSetBy(int command) {
+        return command == SET
+                || command == SET + 1
+                || command == SET_FOR_FILE
+                || command == SET_FOR_FILE + 1;
+    }
+
     /// `flock`: the lock belongs to the open file, so the supervisor can take it.
     long whole(LinuxThread thread) {
         long[] a = thread.arguments;

@@ -11,6 +11,19 @@ final class MemoryMap {
             return rights.charAt(2) == 'x';
         }
 
+        boolean isWritable() {
+            return rights.charAt(1) == 'w';
+        }
+
+        boolean overlaps(long start, long end) {
+            return start < to && end > from;
+        }
+
+        /// The position in its file of an address, or of the end that is next to the address.
+        long inFile(long address) {
+            return offset + Math.clamp(address, from, to) - from;
+        }
+
         boolean isShared() {
             return rights.charAt(3) == 's';
         }

@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ final class Paths {
                     "/proc/meminfo",
                     "/proc/cpuinfo",
                     "/proc/loadavg");
+
+    private static final int MOST_LINKS = 40;
 
     private final Path folder;
     private final Path view;
@@ -60,28 +63,90 @@ final class Paths {
 
     /// A path as the supervisor finds it.
     String real(String path) {
-        if (isBelow(path, view.toString())) {
-            return folder + path.substring(view.toString().length());
+        String mount = mount(path);
+        if (mount == null) {
+            return path;
         }
-        for (String own : OWN) {
-            if (isBelow(path, own)
-                    && visible.stream().noneMatch(each -> isBelow(path, each.toString()))) {
-                return own(own) + path.substring(own.length());
-            }
-        }
-        return path;
+        String source = mount.equals(view.toString()) ? folder.toString() : own(mount);
+        return source + path.substring(mount.length());
     }
 
-    private static boolean isBelow(String path, String folder) {
+    /// The folder that a path is in, among those in which the program may write; null if it is in none.
+    @Nullable String mount(String path) {
+        if (isBelow(path, view.toString())) {
+            return view.toString();
+        }
+        for (String own : OWN) {
+            if (isBelow(path, own)) {
+                return isBelowAny(path, visible) || isBelowAny(path, neighbours.keySet())
+                        ? null
+                        : own;
+            }
+        }
+        return null;
+    }
+
+    private static boolean isBelowAny(String path, Collection<Path> folders) {
+        return folders.stream().anyMatch(each -> isBelow(path, each.toString()));
+    }
+
+    static boolean isBelow(String path, String folder) {
         return path.startsWith(folder)
                 && (path.length() == folder.length() || path.charAt(folder.length()) == '/');
     }
 
     /// Where a file of the machine's disk is; null if the path is elsewhere.
+    ///
+    /// @param path without links and dots, as the kernel tells it, or [#resolved]
     @Nullable Path onDisk(String path) {
-        String real = real(path);
-        boolean own = isBelow(real, folder.toString()) || isBelow(real, machine.toString());
-        return own ? Path.of(real).normalize() : null;
+        return mount(path) == null || path.endsWith(" (deleted)") ? null : Path.of(real(path));
+    }
+
+    /// Whether a file belongs to the simulation, so that its real times mean nothing.
+    boolean isSimulated(String path) {
+        return !path.startsWith("/")
+                || path.startsWith("/memfd:")
+                || mount(path) != null
+                || isBelowAny(path, neighbours.keySet())
+                || SETTINGS.contains(path)
+                || KernelFiles.isKernels(path);
+    }
+
+    /// A path without links and dots; empty if its folder is missing. The supervisor must never follow a program's links by itself: they
+    /// would lead it to other files, and to real ones.
+    ///
+    /// @param follows whether a link at its end stands for where it leads
+    static String resolved(LinuxProcess process, String path, boolean follows) {
+        String next = path;
+        for (int links = 0; links < MOST_LINKS; links++) {
+            String found = found(process, next, follows);
+            if (!found.isEmpty()) {
+                return found;
+            }
+            String name = next.replaceFirst("/+$", "");
+            int slash = name.lastIndexOf('/');
+            String folder = slash < 0 ? "" : found(process, name.substring(0, slash + 1), true);
+            if (folder.isEmpty()) {
+                return "";
+            }
+            String place = (folder.equals("/") ? "" : folder) + name.substring(slash);
+            String target = Linux.target("/proc/" + process.id + "/root" + place);
+            if (target.isEmpty() || !follows) {
+                return place;
+            }
+            next = target.startsWith("/") ? target : folder + "/" + target;
+        }
+        return "";
+    }
+
+    private static String found(LinuxProcess process, String path, boolean follows) {
+        int file = FileView.find(process, path, follows);
+        if (file < 0) {
+            return "";
+        }
+        String found = Linux.target("/proc/self/fd/" + file);
+        Linux.close(file);
+        return found;
     }
 
     /// What a call means by a descriptor of a folder and a name.

@@ -15,6 +15,7 @@ final class SystemCall {
     static final int POLL = 7;
     static final int LSEEK = 8;
     static final int MMAP = 9;
+    static final int MPROTECT = 10;
     static final int IOCTL = 16;
     static final int PREAD64 = 17;
     static final int PWRITE64 = 18;
@@ -24,6 +25,7 @@ final class SystemCall {
     static final int PIPE = 22;
     static final int SELECT = 23;
     static final int SCHED_YIELD = 24;
+    static final int MREMAP = 25;
     static final int MSYNC = 26;
     static final int DUP = 32;
     static final int DUP2 = 33;
@@ -168,6 +170,7 @@ final class SystemCall {
     static final int COPY_FILE_RANGE = 326;
     static final int PREADV2 = 327;
     static final int PWRITEV2 = 328;
+    static final int PKEY_MPROTECT = 329;
     static final int STATX = 332;
     static final int PIDFD_SEND_SIGNAL = 424;
     static final int IO_URING_SETUP = 425;

@@ -20,6 +20,9 @@ final class Turns {
     /// How often it is looked how much memory the program takes.
     private static final int CALLS_BETWEEN_LOOKS = 5_000;
 
+    /// A thread that only [asks for memory][Filter#isRemapping] is watched like one that makes no calls.
+    private static final int REMAPPINGS_BETWEEN_LOOKS = 32;
+
     /// Whoever works for so long without a call may wait for another thread.
     private static final long LONG_WORK = 1_000_000_000;
 
@@ -201,7 +204,11 @@ final class Turns {
         LinuxThread caller = processes.thread(filter.receive());
         if (caller != null) {
             filter.tell(caller);
-            if (caller != running) {
+            if (filter.isRemapping()) {
+                program.files.remaps(caller);
+                caller.answered();
+                filter.answer(caller, Calls.BY_KERNEL);
+            } else if (caller != running) {
                 caller.ready();
             }
         }
@@ -214,8 +221,9 @@ final class Turns {
         long begun = 0;
         long since = 0;
         long told = 0;
-        while (!thread.hasCalled()) {
-            int ready = filter.awaits(thread.process, 100);
+        for (int looks = 1; !thread.hasCalled(); looks++) {
+            int ready =
+                    looks % REMAPPINGS_BETWEEN_LOOKS == 0 ? 0 : filter.awaits(thread.process, 100);
             if ((ready & 1) != 0) {
                 receive(thread);
             } else if (ready != 0) {

@@ -198,17 +198,13 @@ public final class Disk {
     }
 
     /// A file was opened to be written. What is written to it is told with what this returns, because its name can change.
-    ///
-    /// @param syncs whether each write is a sync too, as with `O_DSYNC`
-    public DiskFile opened(Path path, boolean syncs) {
+    public DiskFile opened(Path path) {
         if (elsewhere.contains(path)) {
             DiskFile file = new DiskFile(path, nanos, random);
             file.isElsewhere = true;
             return file;
         }
-        DiskFile file = file(path);
-        file.syncs |= syncs;
-        return file;
+        return file(path);
     }
 
     /// Throws if bytes cannot be written up to this position.
@@ -239,11 +235,26 @@ public final class Disk {
 
     /// Bytes of a file are about to change; `to` is exclusive.
     public void changes(DiskFile file, long from, long to) {
+        work(() -> file.changes(from, to));
+    }
+
+    /// The same for a write that is a sync of its own bytes, as with `O_DSYNC`.
+    public void writesThrough(DiskFile file, long from, long to) {
         work(() -> {
-            file.changes(from, to);
-            if (file.syncs) {
+            file.writesThrough(from, to);
+            if (!file.isElsewhere) {
                 syncedNames();
             }
+        });
+    }
+
+    /// Everything is synced.
+    public void synced() {
+        work(() -> {
+            for (DiskFile file : files.values()) {
+                file.synced();
+            }
+            syncedNames();
         });
     }
 
@@ -287,7 +298,7 @@ public final class Disk {
     /// A file, a link or a folder is about to be created.
     public void createsName(Path path) {
         work(() -> {
-            if (!Files.exists(path) && !elsewhere.contains(path)) {
+            if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !elsewhere.contains(path)) {
                 names.creates(nanos.getAsLong(), path);
             }
         });
@@ -297,7 +308,9 @@ public final class Disk {
     public void links(Path from, Path to) {
         boolean isNew = !Files.exists(to, LinkOption.NOFOLLOW_LINKS);
         createsName(to);
-        if (isNew && Files.isRegularFile(from) && !elsewhere.contains(from)) {
+        if (isNew
+                && Files.isRegularFile(from, LinkOption.NOFOLLOW_LINKS)
+                && !elsewhere.contains(from)) {
             files.put(to, file(from));
         }
     }
@@ -335,7 +348,9 @@ public final class Disk {
 
     public void renames(Path from, Path to) {
         work(() -> {
-            if (!Files.exists(from) || from.equals(to) || areOneFile(from, to)) {
+            if (!Files.exists(from, LinkOption.NOFOLLOW_LINKS)
+                    || from.equals(to)
+                    || areOneFile(from, to)) {
                 return;
             }
             DiskFile moved = files.get(from);

@@ -4,9 +4,9 @@ import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -25,6 +25,9 @@ public final class DiskFile {
 
     private static final long MOST_NANOS = 35_000_000_000L;
 
+    /// Stands for all blocks of zeros: mapped files are often large and nearly empty.
+    private static final byte[] ZEROS = new byte[BLOCK];
+
     private record Range(long from, long to) {}
 
     private final LongSupplier nanos;
@@ -37,19 +40,22 @@ public final class DiskFile {
     private long safe;
 
     /// Blocks of the safe part that have changed since, as they were.
-    private final Map<Long, byte[]> before = new TreeMap<>();
+    private final SortedMap<Long, byte[]> before = new TreeMap<>();
 
     /// The shortest length to which it was cut since.
     private long cut = Long.MAX_VALUE;
 
+    /// The length that it was given last, by a cut or in advance.
+    private long sized;
+
     /// When the kernel writes what is not safe yet.
     private long written;
 
-    /// Parts that programs write to as to memory, which nobody sees.
-    private final List<Range> mapped = new ArrayList<>(0);
+    /// Covers all parts that programs write to as to memory, which nobody sees.
+    private @Nullable Range mapped;
 
-    /// Whether each write is a sync too, as with `O_DSYNC`.
-    boolean syncs;
+    /// A write that is a sync too. It is told before it happens, and so becomes safe when the file is next looked at.
+    private @Nullable Range writtenThrough;
 
     /// Stays open, because logs change the same blocks again and again.
     private @Nullable RandomAccessFile reading;
@@ -75,13 +81,22 @@ public final class DiskFile {
         written = nanos.getAsLong() + random.nextLong(LEAST_NANOS, MOST_NANOS);
     }
 
-    boolean isDirty() {
-        return !before.isEmpty() || path.toFile().length() != safe;
+    boolean isDirty() throws IOException {
+        if (path.toFile().length() != safe) {
+            return true;
+        }
+        for (Map.Entry<Long, byte[]> block : before.entrySet()) {
+            byte[] now = read(block.getKey());
+            if (!Arrays.equals(block.getValue(), 0, now.length, now, 0, now.length)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Whether the disk must hear of each change. Appending to a new file costs nothing.
     public boolean isWatched() {
-        return !isElsewhere && (safe > 0 || syncs || nanos.getAsLong() >= written);
+        return !isElsewhere && (safe > 0 || writtenThrough != null || nanos.getAsLong() >= written);
     }
 
     /// Told before bytes change. One that is cut changes up to [Long#MAX_VALUE].
@@ -90,13 +105,30 @@ public final class DiskFile {
             return;
         }
         ages();
-        if (syncs) {
-            safe = Math.max(safe, to);
-            return;
-        }
         if (to == Long.MAX_VALUE) {
             cut = Math.min(cut, from);
+            sized = from;
         }
+        remember(from, to);
+    }
+
+    /// Told before a write that is a sync of its own bytes, as with `O_DSYNC`.
+    void writesThrough(long from, long to) throws IOException {
+        if (!nameless && !isElsewhere) {
+            ages();
+            writtenThrough = new Range(from, to);
+        }
+    }
+
+    private void settle() throws IOException {
+        Range range = writtenThrough;
+        if (range != null) {
+            writtenThrough = null;
+            synced(range.from, range.to);
+        }
+    }
+
+    private void remember(long from, long to) throws IOException {
         long end = Math.min(to, safe);
         if (from >= end) {
             return;
@@ -109,8 +141,9 @@ public final class DiskFile {
     }
 
     /// Notices that the kernel has written what changed. It cannot see when a program writes to memory, and so leaves that unsafe.
-    void ages() {
-        if (nanos.getAsLong() >= written && mapped.isEmpty()) {
+    void ages() throws IOException {
+        settle();
+        if (nanos.getAsLong() >= written && mapped == null) {
             isSafe();
         }
     }
@@ -125,40 +158,65 @@ public final class DiskFile {
                 at < bytes.length && (count = reading.read(bytes, at, bytes.length - at)) > 0; ) {
             at += count;
         }
-        return bytes;
+        return Arrays.equals(bytes, ZEROS) ? ZEROS : bytes;
     }
 
     void synced() throws IOException {
         if (nameless || isElsewhere) {
             return;
         }
+        writtenThrough = null;
         isSafe();
-        for (Range range : mapped) {
-            changes(range.from, range.to);
+        if (mapped != null) {
+            remember(mapped.from, mapped.to);
         }
     }
 
-    /// Part of the file becomes memory of the program.
+    /// Part of the file becomes memory that the program can write.
     void maps(long from, long to) throws IOException {
-        mapped.add(new Range(from, to));
         changes(from, to);
+        mapped =
+                mapped == null
+                        ? new Range(from, to)
+                        : new Range(Math.min(from, mapped.from), Math.max(to, mapped.to));
     }
 
-    /// The program syncs a mapped part.
+    /// The program syncs a part. That makes a cut safe, too, and a length that was given in advance.
     void synced(long from, long to) throws IOException {
         if (nameless || isElsewhere) {
             return;
         }
-        for (long block = safe / BLOCK + 1; block * BLOCK < from; block++) {
-            // The file has grown before the part that is safe, and that part reads as zeros.
-            before.putIfAbsent(block, new byte[BLOCK]);
+        settle();
+        if (cut < safe) {
+            safeUpTo(cut);
         }
-        safe = Math.max(safe, Math.min(to, path.toFile().length()));
-        before.keySet().removeIf(block -> block * BLOCK < to && (block + 1) * BLOCK > from);
-        changes(from, to);
+        cut = Long.MAX_VALUE;
+        long reach = Math.max(Math.max(to, sized), mapped == null ? 0 : mapped.to);
+        safeUpTo(Math.max(safe, Math.min(reach, path.toFile().length())));
+        before.subMap(from / BLOCK, Math.ceilDiv(to, BLOCK)).clear();
+        if (mapped != null) {
+            remember(Math.max(from / BLOCK * BLOCK, mapped.from), Math.min(to, mapped.to));
+        }
+    }
+
+    /// The disk has this length now. What it grows by reads as zeros.
+    private void safeUpTo(long length) throws IOException {
+        if (length == safe) {
+            return;
+        }
+        long kept = Math.min(safe, length);
+        long last = kept / BLOCK;
+        remember(last * BLOCK, kept);
+        byte[] end = Arrays.copyOf(before.getOrDefault(last, ZEROS), (int) (kept % BLOCK));
+        before.tailMap(last).clear();
+        for (long block = last; block * BLOCK < length; block++) {
+            before.put(block, block == last ? Arrays.copyOf(end, BLOCK) : ZEROS);
+        }
+        safe = length;
     }
 
     void close() throws IOException {
+        settle();
         if (reading != null) {
             reading.close();
             reading = null;
@@ -182,7 +240,7 @@ public final class DiskFile {
             for (Map.Entry<Long, byte[]> block : before.entrySet()) {
                 long start = block.getKey() * BLOCK;
                 int size = (int) Math.min(block.getValue().length, safe - start);
-                if (size > 0) {
+                if (size > 0 && !has(writing, start, block.getValue(), size)) {
                     int from = share > 0 ? firstLost(share) : 0;
                     writing.seek(start + Math.min(from, size));
                     writing.write(block.getValue(), Math.min(from, size), Math.max(0, size - from));
@@ -191,6 +249,13 @@ public final class DiskFile {
             long added = Math.max(0, writing.length() - safe);
             writing.setLength(safe + (share > 0 ? part(added, share) : 0));
         }
+    }
+
+    private static boolean has(RandomAccessFile file, long start, byte[] bytes, int size)
+            throws IOException {
+        byte[] found = new byte[size];
+        file.seek(start);
+        return file.read(found) == size && Arrays.equals(found, 0, size, bytes, 0, size);
     }
 
     /// Where the old bytes of a changed block begin: mostly at its start or its end, and sometimes between two sectors.

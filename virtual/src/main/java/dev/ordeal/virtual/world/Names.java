@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.world;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +32,7 @@ final class Names {
     private sealed interface Change {
         long nanos();
 
-        /// The file that lost its name by it; null if there was none, or a folder.
+        /// What lost its name by it; null if there was nothing, or a pipe or a socket, which programs make anew.
         default @Nullable Kept gone() {
             return null;
         }
@@ -42,8 +44,15 @@ final class Names {
 
     private record Renamed(long nanos, Path from, Path to, @Nullable Kept gone) implements Change {}
 
+    /// What has lost its name, and may get it back.
+    private sealed interface Kept {}
+
+    private record Folder() implements Kept {}
+
+    private record SymbolicLink(Path target) implements Kept {}
+
     /// The bytes of a file without a name: they stay as long as it is open.
-    private record Kept(RandomAccessFile bytes, @Nullable DiskFile state) {
+    private record Content(RandomAccessFile bytes, @Nullable DiskFile state) implements Kept {
         void writeTo(Path path, double kept) throws IOException {
             bytes.seek(0);
             // Not closed, because it may be needed again.
@@ -67,8 +76,8 @@ final class Names {
     }
 
     private static void forget(Change change) throws IOException {
-        if (change.gone() != null) {
-            change.gone().bytes.close();
+        if (change.gone() instanceof Content content) {
+            content.bytes.close();
         }
     }
 
@@ -99,13 +108,17 @@ final class Names {
     }
 
     void renames(long now, Path from, Path to, @Nullable DiskFile replaced) throws IOException {
-        add(new Renamed(now, from, to, Files.exists(to) ? kept(to, replaced) : null));
+        add(new Renamed(now, from, to, kept(to, replaced)));
     }
 
     private static @Nullable Kept kept(Path path, @Nullable DiskFile state) throws IOException {
-        return Files.isRegularFile(path)
-                ? new Kept(new RandomAccessFile(path.toFile(), "r"), state)
-                : null;
+        if (Files.isSymbolicLink(path)) {
+            return new SymbolicLink(Files.readSymbolicLink(path));
+        }
+        if (Files.isRegularFile(path)) {
+            return new Content(new RandomAccessFile(path.toFile(), "r"), state);
+        }
+        return Files.isDirectory(path) ? new Folder() : null;
     }
 
     /// Something was synced.
@@ -143,34 +156,40 @@ final class Names {
             case Created created -> delete(created.path);
             case Deleted deleted -> restore(deleted.path, deleted.gone, kept);
             case Renamed renamed -> {
-                if (Files.exists(renamed.to) && !Files.exists(renamed.from)) {
+                if (exists(renamed.to) && !exists(renamed.from)) {
                     Files.move(renamed.to, renamed.from);
                 }
-                if (renamed.gone != null) {
-                    restore(renamed.to, renamed.gone, kept);
+                restore(renamed.to, renamed.gone, kept);
+            }
+        }
+    }
+
+    private static boolean exists(Path path) {
+        return Files.exists(path, NOFOLLOW_LINKS);
+    }
+
+    private static void restore(Path path, @Nullable Kept gone, double kept) throws IOException {
+        Path folder = path.getParent();
+        if (gone == null || folder == null || exists(path) || !Files.isDirectory(folder)) {
+            return;
+        }
+        switch (gone) {
+            case Folder empty -> Files.createDirectory(path);
+            case SymbolicLink link -> Files.createSymbolicLink(path, link.target);
+            case Content file -> {
+                if (file.state != null
+                        && !file.state.nameless
+                        && Files.isRegularFile(file.state.path)) {
+                    Files.createLink(path, file.state.path); // It has lost only one of its names.
+                } else {
+                    file.writeTo(path, kept);
                 }
             }
         }
     }
 
-    private static void restore(Path path, @Nullable Kept file, double kept) throws IOException {
-        Path folder = path.getParent();
-        if (folder == null || Files.exists(path) || !Files.isDirectory(folder)) {
-            return;
-        }
-        if (file == null) {
-            Files.createDirectory(path);
-        } else if (file.state != null
-                && !file.state.nameless
-                && Files.isRegularFile(file.state.path)) {
-            Files.createLink(path, file.state.path); // It has lost only one of its names.
-        } else {
-            file.writeTo(path, kept);
-        }
-    }
-
     private static void delete(@Nullable Path path) throws IOException {
-        if (path != null && Files.exists(path)) {
+        if (path != null && exists(path)) {
             try (Stream<Path> all = Files.walk(path)) {
                 all.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
             }

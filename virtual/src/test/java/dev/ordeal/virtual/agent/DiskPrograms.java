@@ -4,6 +4,7 @@ import java.io.FileOutputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -103,6 +106,29 @@ public final class DiskPrograms extends InSimulation {
             try (RandomAccessFile file =
                     new RandomAccessFile(folder.resolve("b").toFile(), "rwd")) {
                 file.writeBytes("at once");
+            }
+        });
+    }
+
+    public void bytesByTwoDescriptors() throws Exception {
+        survives(folder -> {
+            Path a = folder.resolve("a");
+            try (RandomAccessFile syncing = new RandomAccessFile(a.toFile(), "rwd");
+                    RandomAccessFile other = new RandomAccessFile(a.toFile(), "rw")) {
+                syncing.writeBytes("too long");
+                syncing.setLength(0);
+                syncing.writeBytes("safe");
+                other.writeBytes("not at all");
+            }
+            try (var channel =
+                    AsynchronousFileChannel.open(
+                            folder.resolve("b"),
+                            Set.of(
+                                    StandardOpenOption.CREATE,
+                                    StandardOpenOption.WRITE,
+                                    StandardOpenOption.DSYNC),
+                            Executors.newSingleThreadExecutor())) {
+                channel.write(bytes("safe"), 0).get();
             }
         });
     }

@@ -23,6 +23,11 @@ final class DiskTest {
     }
 
     @Test
+    void onlyTheDescriptorThatWasOpenedSoSyncsEachWrite() {
+        assertThat(said.get("bytesByTwoDescriptors")).containsExactly("a=safe, b=safe");
+    }
+
+    @Test
     void memoryIsSafeWhenItWasForced() {
         assertThat(said.get("bytesInMemory")).containsExactly("a=safe0000");
     }

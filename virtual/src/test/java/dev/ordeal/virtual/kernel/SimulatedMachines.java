@@ -47,7 +47,7 @@ final class SimulatedMachines {
         Path view = Path.of("/tmp/own");
         List<Path> classes =
                 List.of(Path.of(System.getProperty("user.dir")), folder).stream()
-                        .filter(each -> each.startsWith("/tmp"))
+                        .filter(each -> each.startsWith("/tmp") || each.startsWith("/var/tmp"))
                         .toList();
         LinuxProgram program =
                 LinuxProgram.start(

@@ -38,7 +38,7 @@ final class DiskTest {
         if (!Files.exists(path)) {
             Files.createFile(path);
         }
-        return disk.opened(path, false);
+        return disk.opened(path);
     }
 
     private void replaceBlocks(Path path, int count, byte by) throws IOException {

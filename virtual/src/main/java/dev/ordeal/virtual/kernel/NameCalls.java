@@ -1,0 +1,225 @@
+package dev.ordeal.virtual.kernel;
+
+import dev.ordeal.virtual.world.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The names that programs make, change and delete on the disk of their machine. The disk is told before the kernel does it, and so must
+/// not hear of a call that is going to fail.
+final class NameCalls {
+    private static final int HERE = -100;
+
+    // Of open
+    private static final int WRITES = 0x3;
+    private static final int CREATES = 0x40;
+    private static final int ONLY_NEW = 0x80;
+    private static final int TRUNCATES = 0x200;
+    private static final int NO_FOLLOW = 0x2_0000;
+    private static final int NAMELESS = 0x40_0000;
+
+    private static final int REMOVES_FOLDER = 0x200;
+    private static final int FOLLOWS = 0x400;
+    private static final int DO_NOT_REPLACE = 1;
+
+    private final LinuxProgram program;
+    private final Paths paths;
+    private final FileView view;
+    private final NamedPipes pipes;
+    private final Disk disk;
+
+    NameCalls(LinuxProgram program, Paths paths, MachineState machine) {
+        this.program = program;
+        this.paths = paths;
+        view = machine.view;
+        pipes = machine.pipes;
+        disk = program.disk;
+    }
+
+    long answer(LinuxThread thread) {
+        long[] a = thread.arguments;
+        return switch (thread.call) {
+            case SystemCall.MKDIR, SystemCall.MKNOD -> create(thread, name(thread, HERE, a[0]));
+            case SystemCall.MKDIRAT, SystemCall.MKNODAT -> create(thread, name(thread, a[0], a[1]));
+            case SystemCall.SYMLINK -> create(thread, name(thread, HERE, a[1]));
+            case SystemCall.SYMLINKAT -> create(thread, name(thread, a[1], a[2]));
+            case SystemCall.LINK ->
+                    link(thread, name(thread, HERE, a[0]), name(thread, HERE, a[1]));
+            case SystemCall.LINKAT -> {
+                String from = Paths.absolute(thread.process, a[0], thread.memory().text(a[1]));
+                boolean follows = (a[4] & FOLLOWS) != 0;
+                yield link(
+                        thread,
+                        Paths.resolved(thread.process, from, follows),
+                        name(thread, a[2], a[3]));
+            }
+            case SystemCall.UNLINK -> delete(thread, name(thread, HERE, a[0]), false);
+            case SystemCall.RMDIR -> delete(thread, name(thread, HERE, a[0]), true);
+            case SystemCall.UNLINKAT ->
+                    delete(thread, name(thread, a[0], a[1]), (a[2] & REMOVES_FOLDER) != 0);
+            case SystemCall.RENAME ->
+                    rename(thread, name(thread, HERE, a[0]), name(thread, HERE, a[1]), 0);
+            case SystemCall.RENAMEAT ->
+                    rename(thread, name(thread, a[0], a[1]), name(thread, a[2], a[3]), 0);
+            case SystemCall.RENAMEAT2 ->
+                    rename(thread, name(thread, a[0], a[1]), name(thread, a[2], a[3]), (int) a[4]);
+            default -> DiskCalls.OTHER;
+        };
+    }
+
+    private static String name(LinuxThread thread, long folder, long nameAt) {
+        String path = Paths.absolute(thread.process, folder, thread.memory().text(nameAt));
+        return Paths.resolved(thread.process, path, false);
+    }
+
+    long open(LinuxThread thread, String name, long flags) {
+        boolean changes = (flags & (WRITES | CREATES | TRUNCATES)) != 0;
+        if (!changes && pipes.isEmpty()) {
+            return Calls.BY_KERNEL;
+        }
+        if ((flags & (NAMELESS | ONLY_NEW)) == NAMELESS) {
+            program.lacks("O_TMPFILE for files that get a name later");
+            return LinuxError.NOT_SUPPORTED;
+        }
+        boolean creates = (flags & CREATES) != 0;
+        boolean onlyNew = creates && (flags & ONLY_NEW) != 0;
+        String found = Paths.resolved(thread.process, name, !onlyNew && (flags & NO_FOLLOW) == 0);
+        Path path = paths.onDisk(found);
+        if (path == null) {
+            if (changes) {
+                refuses(found);
+            }
+            return Calls.BY_KERNEL;
+        }
+        FileView.Kind kind = FileView.kind(path);
+        Pipe pipe = kind == FileView.Kind.PIPE && !onlyNew ? pipes.get(FileView.inode(path)) : null;
+        if (pipe != null) {
+            return pipes.open(thread, pipe, path.toString(), flags);
+        }
+        boolean isNew = creates && kind == FileView.Kind.MISSING;
+        boolean truncates = (flags & TRUNCATES) != 0;
+        if (!changes || !(isNew || (kind == FileView.Kind.FILE && !onlyNew))) {
+            return Calls.BY_KERNEL;
+        }
+        program.passes(DiskCalls.CHANGE_NANOS);
+        if (isNew && !hasRoom()) {
+            return DiskCalls.error(disk);
+        }
+        disk.opens(path, creates, truncates);
+        if (isNew) {
+            thread.afterwards(() -> created(path));
+        } else if (truncates) {
+            touch(path);
+        }
+        return Calls.BY_KERNEL;
+    }
+
+    /// The machine is read-only outside of the program's folders, but for devices and the like: the kernel refuses it.
+    private void refuses(String name) {
+        boolean isFile = name.startsWith("/") && !name.endsWith(" (deleted)");
+        if (isFile && !KernelFiles.isKernels(name)) {
+            program.says(
+                    "the program wants to write "
+                            + name
+                            + ", which it cannot: it has its folder, and /tmp for itself");
+        }
+    }
+
+    private boolean hasRoom() {
+        try {
+            disk.checkWrite(null, 0);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private void touch(@Nullable Path path) {
+        if (path != null && FileView.kind(path) != FileView.Kind.MISSING) {
+            view.changed(FileView.inode(path), program.time(0));
+        }
+    }
+
+    private void created(Path path) {
+        FileView.Kind kind = FileView.kind(path);
+        if (kind != FileView.Kind.MISSING) {
+            view.forget(FileView.inode(path));
+        }
+        if (kind == FileView.Kind.PIPE) {
+            pipes.add(FileView.inode(path));
+        }
+        touch(path);
+        touch(path.getParent());
+    }
+
+    private long create(LinuxThread thread, String name) {
+        Path path = paths.onDisk(name);
+        if (path == null || FileView.kind(path) != FileView.Kind.MISSING) {
+            return Calls.BY_KERNEL;
+        }
+        if (!hasRoom()) {
+            return DiskCalls.error(disk);
+        }
+        disk.createsName(path);
+        thread.afterwards(() -> created(path));
+        return Calls.BY_KERNEL;
+    }
+
+    /// Names cannot move from one of the program's folders to another.
+    private boolean areApart(String one, String other) {
+        return !Objects.equals(paths.mount(one), paths.mount(other));
+    }
+
+    private long link(LinuxThread thread, String fromName, String toName) {
+        Path from = paths.onDisk(fromName);
+        Path to = paths.onDisk(toName);
+        if (from == null || to == null || areApart(fromName, toName)) {
+            return Calls.BY_KERNEL;
+        }
+        if (!hasRoom()) {
+            return DiskCalls.error(disk);
+        }
+        disk.links(from, to);
+        thread.afterwards(() -> touch(to.getParent()));
+        return Calls.BY_KERNEL;
+    }
+
+    private long delete(LinuxThread thread, String name, boolean isFolder) {
+        Path path = paths.onDisk(name);
+        if (path != null && canGo(path, isFolder)) {
+            disk.deletes(path);
+            thread.afterwards(() -> touch(path.getParent()));
+        }
+        return Calls.BY_KERNEL;
+    }
+
+    private static boolean canGo(Path path, boolean asFolder) {
+        return switch (FileView.kind(path)) {
+            case MISSING -> false;
+            case FOLDER -> asFolder && Linux.isEmptyFolder(path.toString());
+            case FILE, PIPE, OTHER -> !asFolder;
+        };
+    }
+
+    private long rename(LinuxThread thread, String fromName, String toName, int flags) {
+        if ((flags & ~DO_NOT_REPLACE) != 0) {
+            program.lacks("RENAME_EXCHANGE or RENAME_WHITEOUT");
+            return LinuxError.INVALID;
+        }
+        Path from = paths.onDisk(fromName);
+        Path to = paths.onDisk(toName);
+        if (from == null || to == null || areApart(fromName, toName) || to.startsWith(from)) {
+            return Calls.BY_KERNEL;
+        }
+        boolean isFolder = FileView.kind(from) == FileView.Kind.FOLDER;
+        if (FileView.kind(to) == FileView.Kind.MISSING || (flags == 0 && canGo(to, isFolder))) {
+            disk.renames(from, to);
+            thread.afterwards(() -> {
+                touch(from.getParent());
+                touch(to.getParent());
+            });
+        }
+        return Calls.BY_KERNEL;
+    }
+}
