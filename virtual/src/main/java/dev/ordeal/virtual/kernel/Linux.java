@@ -281,6 +281,12 @@ final class Linux {
         long unused = call(SystemCall.NANOSLEEP, SMALL.address, 0, 0);
     }
 
+    /// Lets a program go on that waits for this processor. A thread that was just answered mostly does, so that a loop without this
+    /// call would wait for it until the end of its time slice.
+    static void giveWay() {
+        long unused = call(SystemCall.SCHED_YIELD, 0, 0, 0);
+    }
+
     /// What a real clock shows, such as the one of a thread's work.
     static long clock(int which) {
         long unused = call(SystemCall.CLOCK_GETTIME, which, SMALL.address, 0);

@@ -169,6 +169,10 @@ public final class LinuxProgram extends Node {
         world.scheduler.begins(thread);
     }
 
+    void ends(LinuxThread thread) {
+        world.scheduler.ends(thread);
+    }
+
     /// Notes a step in the trace of the run.
     void notes(long step) {
         world.mix(step);

@@ -188,6 +188,7 @@ final class LinuxThread extends Strand {
 
     void ends() {
         over = true;
+        process.program.ends(this);
     }
 
     boolean isOver() {

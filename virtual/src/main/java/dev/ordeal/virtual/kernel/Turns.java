@@ -269,6 +269,7 @@ final class Turns {
         }
         Tracer.interrupt(thread.id);
         while (!Tracer.hasStopped(thread.id)) {
+            Linux.giveWay();
             int ready = filter.awaits(thread.process, 0);
             if ((ready & 1) != 0) {
                 receive(thread);
@@ -322,6 +323,7 @@ final class Turns {
                 boolean unused = awaitCall(thread);
                 return false;
             }
+            Linux.giveWay();
             int ready = filter.awaits(thread.process, looks < 1_000 ? 0 : 1);
             if ((ready & 1) != 0) {
                 receive(thread);
@@ -400,7 +402,7 @@ final class Turns {
         if (thread.id != process.id) {
             String gone = "/proc/" + process.id + "/task/" + thread.id;
             while (Linux.exists(gone)) {
-                Thread.onSpinWait();
+                Linux.giveWay();
             }
         }
         if (thread.clearedAtEnd != 0) {
