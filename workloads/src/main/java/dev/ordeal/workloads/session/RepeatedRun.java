@@ -21,15 +21,15 @@ record RepeatedRun(
         Path folder = directory.path().resolve("again");
         try {
             Files.createDirectories(folder);
-            boolean isSame = again(folder, options, null).equals(first);
-            Path history = new RunDirectory(folder).history();
-            if (isSame && Files.mismatch(directory.history(), history) < 0) {
+            if (isSame(directory, folder, options, null)) {
                 return Optional.empty();
             }
             Path one = folder.resolve("steps-1.txt");
             Path other = folder.resolve("steps-2.txt");
-            again(folder, options, one);
-            again(folder, options, other);
+            boolean isSecondSame = isSame(directory, folder, options, one);
+            if (isSame(directory, folder, options, other) && isSecondSame) {
+                return Optional.empty(); // The first repetition was the exception.
+            }
             String difference =
                     Steps.difference(one, other)
                             .map(Steps.Difference::toString)
@@ -43,9 +43,14 @@ record RepeatedRun(
         }
     }
 
-    private SimulatedJvm.Outcome again(Path folder, List<String> options, @Nullable Path steps) {
+    /// Carries out the run once more, in a folder.
+    private boolean isSame(
+            RunDirectory directory, Path folder, List<String> options, @Nullable Path steps)
+            throws IOException {
+        RunDirectory again = new RunDirectory(folder);
         try (SimulatedJvm jvm = SimulatedJvm.start(options)) {
-            return jvm.run(scenario, startTimeout, new RunDirectory(folder), steps);
+            return jvm.run(scenario, startTimeout, again, steps).equals(first)
+                    && Files.mismatch(directory.history(), again.history()) < 0;
         }
     }
 
