@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /// Redis, as Debian has it: a primary and its replicas, and beside each a sentinel that says who is the primary.
 public final class Redis extends DescribedSystem implements Leadership, Downloaded, ContainerImage {
@@ -87,7 +88,18 @@ public final class Redis extends DescribedSystem implements Leadership, Download
                 """
                         .formatted(GROUP, primary, node.members().size() / 2 + 1);
         return launch.file("redis.conf", common(node, CLIENT) + server + replica)
-                .file("sentinel.conf", common(node, PEER) + watch);
+                .file("sentinel.conf", common(node, PEER) + watch + knownReplicas(node));
+    }
+
+    /// A sentinel asks the primary for its replicas only every ten seconds. One that knows none cannot replace a primary that fails
+    /// before, nor lead it back.
+    private static String knownReplicas(Placement node) {
+        return node.members().stream()
+                .skip(1)
+                .map(replica -> node.address(replica, CLIENT))
+                .map(at ->
+                        "sentinel known-replica %s %s %s\n".formatted(GROUP, at.host(), at.port()))
+                .collect(Collectors.joining());
     }
 
     private static String common(Placement node, String port) {
