@@ -63,7 +63,10 @@ public record SimulatedHunt(
     @Override
     public Row hunt(@Nullable Bug bug, boolean planted, Duration budget, @Nullable Row before)
             throws InterruptedException {
-        Seen seen = new Seen(System.nanoTime() + budget.toNanos(), planted);
+        // No single seed shows a restless service, and a busy machine must not miss it.
+        long leastRuns =
+                before != null && before.found() && before.seed() == null ? before.runs() : 0;
+        Seen seen = new Seen(System.nanoTime() + budget.toNanos(), leastRuns, planted);
         long began = System.nanoTime();
         @Nullable String id = bug == null ? null : bug.id();
         // The seed that found the bug earlier probably finds it again.
@@ -117,6 +120,7 @@ public record SimulatedHunt(
         private static final int FIRST_COMPARISON = 300;
 
         private final long deadlineNanos;
+        private final long leastRuns;
         private final boolean planted;
         private final Map<String, Work> work = new TreeMap<>();
         private long runs;
@@ -130,8 +134,9 @@ public record SimulatedHunt(
             private long runs;
         }
 
-        Seen(long deadlineNanos, boolean planted) {
+        Seen(long deadlineNanos, long leastRuns, boolean planted) {
             this.deadlineNanos = deadlineNanos;
+            this.leastRuns = leastRuns;
             this.planted = planted;
         }
 
@@ -147,7 +152,7 @@ public record SimulatedHunt(
             Work same = work.computeIfAbsent(workload, it -> new Work());
             same.coverage.add(run.outcome().coverage());
             same.runs++;
-            boolean over = System.nanoTime() >= deadlineNanos;
+            boolean over = runs >= leastRuns && System.nanoTime() >= deadlineNanos;
             if (restless == null) {
                 restless = outlier(run);
             }
