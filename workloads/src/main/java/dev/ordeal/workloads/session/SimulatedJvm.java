@@ -154,7 +154,9 @@ final class SimulatedJvm implements AutoCloseable {
             move(run, directory);
             Path failure = run.resolve(InsideRun.FAILURE);
             if (Files.exists(failure)) {
-                throw new ClusterException(Files.readString(failure));
+                String nodes = run.resolve(InsideRun.NODES).toString();
+                String why = Files.readString(failure).replace(nodes, directory.nodes().toString());
+                throw new ClusterException(why);
             }
             return outcome;
         } catch (IOException e) {

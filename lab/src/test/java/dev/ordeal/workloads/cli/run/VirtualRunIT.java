@@ -90,6 +90,20 @@ final class VirtualRunIT {
         assertThat(run("--time", "2s", "--seed", "1")).as("%s%s", out, err).isZero();
     }
 
+    /// The folder in which the run took place is gone by then.
+    @Test
+    void nodeThatDoesNotStartHasItsLogInTheRecord() throws IOException {
+        assertThat(ordeal("init", "--example", folder.resolve("store").toString())).isZero();
+        Files.writeString(folder.resolve("store/server.py"), "raise SystemExit('broken')");
+
+        assertThat(run("--time", "1s", "--seed", "1")).isEqualTo(255);
+
+        Path record = folder.resolve("results/latest").toRealPath();
+        assertThat(err.toString())
+                .contains("ended while starting: exit code 1, broken")
+                .contains(record.getFileName() + "/nodes/n");
+    }
+
     /// One JVM for all nodes could not start the child process.
     @Test
     void nodesOfTheClusterJvmAreRealProcesses() throws IOException {
