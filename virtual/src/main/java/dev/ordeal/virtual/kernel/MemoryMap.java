@@ -34,7 +34,7 @@ final class MemoryMap {
     static List<Region> of(int process) {
         List<Region> regions = new ArrayList<>();
         for (String line : Linux.text("/proc/" + process + "/maps").split("\n", -1)) {
-            String[] parts = line.split("\\s+", 6);
+            String[] parts = line.split(" ", 6);
             if (parts.length < 5) {
                 continue;
             }
