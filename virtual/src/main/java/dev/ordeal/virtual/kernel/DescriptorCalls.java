@@ -169,6 +169,7 @@ final class DescriptorCalls {
             } else {
                 table.close((int) a[1]);
             }
+            files.locks().givenBack();
         }
         return Calls.BY_KERNEL;
     }

@@ -46,7 +46,14 @@ final class Filter {
         int handle = Linux.process(launcher.id);
         try {
             int refusals = 0;
+            long begun = Linux.clock(1);
             while (launcher.isAlive()) {
+                if (Linux.clock(1) - begun > Launcher.PATIENCE_NANOS) {
+                    launcher.kill();
+                    throw new IOException(
+                            "a simulated machine did not start within a minute. "
+                                    + launcher.awaitEnd());
+                }
                 int copy = Linux.copy(handle, LAUNCHERS_FILTER);
                 if (copy == NOT_PERMITTED && ++refusals == MOST_REFUSALS) {
                     launcher.kill();
@@ -54,7 +61,9 @@ final class Filter {
                     throw new IOException(
                             "this machine lets no process look into its children: allow it with sudo sysctl kernel.yama.ptrace_scope=1, or in a container with --cap-add SYS_PTRACE");
                 }
-                if (copy >= 0 && Linux.target("/proc/self/fd/" + copy).contains("seccomp")) {
+                if (copy >= 0
+                        && Linux.target("/proc/self/fd/" + copy).contains("seccomp")
+                        && hasCall(copy, handle)) {
                     return new Filter(copy, Linux.copy(handle, LAUNCHERS_SOCKET));
                 }
                 Linux.close(copy);
@@ -64,6 +73,11 @@ final class Filter {
         } finally {
             Linux.close(handle);
         }
+    }
+
+    /// Whoever takes the first call before it is there might wait for ever.
+    private static boolean hasCall(int listener, int launcher) {
+        return (Linux.readable(listener, launcher, 100) & 1) != 0;
     }
 
     /// Whether there is another call, or the process has ended: a sum of 1 and 2; 0 after the time.

@@ -16,7 +16,14 @@ final class Launcher {
     private static final int LONGEST_FAILURE = 4096;
     private static final int DO_NOT_WAIT = 1;
     private static final int SET_FLAGS = 2;
+    private static final int IGNORES = 1;
+    private static final int NO_CHILD = -10;
+    private static final int UNKNOWN_END = 255;
 
+    /// How long it may take to start or to end. Both take milliseconds, unless the real machine is very busy.
+    static final long PATIENCE_NANOS = 60_000_000_000L;
+
+    private static final Scratch ACTION = new Scratch(32);
     private static final Scratch STATUS = new Scratch(8);
     private static final Scratch COMMAND = new Scratch(1 << 20);
     private static final Scratch VARIABLES = new Scratch(1 << 20);
@@ -53,6 +60,7 @@ final class Launcher {
 
     static Launcher start(List<String> arguments, Map<String, String> environment)
             throws IOException {
+        keepsExitCodes();
         int[] pipe = Linux.pair(false);
         long unused = Linux.call(SystemCall.FCNTL, pipe[1], SET_FLAGS, 0); // It is inherited.
         List<String> command = new ArrayList<>();
@@ -69,11 +77,24 @@ final class Launcher {
         return new Launcher(id, pipe[0]);
     }
 
+    /// Whoever started this JVM may have told it to ignore the ends of its children. Then the kernel would drop their exit codes.
+    private static void keepsExitCodes() {
+        long unused = Linux.call(SystemCall.RT_SIGACTION, SignalState.CHILD, 0, ACTION.address, 8);
+        if (ACTION.getLong(0) == IGNORES) {
+            ACTION.clear();
+            unused = Linux.call(SystemCall.RT_SIGACTION, SignalState.CHILD, ACTION.address, 0, 8);
+        }
+    }
+
     boolean isAlive() {
-        if (exitCode < 0
-                && Linux.call(SystemCall.WAIT4, id, STATUS.address, DO_NOT_WAIT, 0) == id) {
-            int signal = STATUS.getInt(0) & 0x7f;
-            exitCode = signal == 0 ? STATUS.getInt(0) >> 8 & 0xff : 128 + signal;
+        if (exitCode < 0) {
+            long ended = Linux.call(SystemCall.WAIT4, id, STATUS.address, DO_NOT_WAIT, 0);
+            if (ended == id) {
+                int signal = STATUS.getInt(0) & 0x7f;
+                exitCode = signal == 0 ? STATUS.getInt(0) >> 8 & 0xff : 128 + signal;
+            } else if (ended == NO_CHILD) {
+                exitCode = UNKNOWN_END; // Somebody else has waited for it.
+            }
         }
         return exitCode < 0;
     }
@@ -93,14 +114,23 @@ final class Launcher {
     ///
     /// @return what it has said about a failure
     String awaitEnd() {
-        for (int waits = 0; isAlive(); waits++) {
-            Linux.sleep(50_000);
-            if (waits == 20_000) {
-                kill();
+        if (!endsInTime()) {
+            kill();
+            if (!endsInTime()) {
+                throw new IllegalStateException(
+                        "the process " + id + " does not end, although it was killed");
             }
         }
         byte[] said = Linux.read(output, -1, Math.min(Linux.available(output), LONGEST_FAILURE));
         Linux.close(output);
         return new String(said, StandardCharsets.UTF_8).strip();
+    }
+
+    private boolean endsInTime() {
+        long begun = Linux.clock(1);
+        while (isAlive() && Linux.clock(1) - begun < PATIENCE_NANOS) {
+            Linux.sleep(50_000);
+        }
+        return !isAlive();
     }
 }

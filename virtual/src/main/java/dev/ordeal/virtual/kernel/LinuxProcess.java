@@ -11,9 +11,12 @@ import org.jspecify.annotations.Nullable;
 /// One process of a [LinuxProgram]: an address space, descriptors and threads.
 final class LinuxProcess {
     private static final int PAGE_BYTES = 4096;
+    private static final long LONGEST_END = 60_000_000_000L;
 
     final LinuxProgram program;
-    final @Nullable LinuxProcess parent;
+
+    /// Who hears of its end; null if none of the program's processes does.
+    @Nullable LinuxProcess parent;
 
     /// Its number, as the supervisor sees it.
     final int id;
@@ -44,6 +47,11 @@ final class LinuxProcess {
 
     /// Whether a signal may be pending, so that waiting threads have to look.
     boolean hasSignals;
+
+    /// The virtual time that its threads have worked, and those of its children that have ended.
+    long busyNanos;
+
+    long childrensNanos;
 
     boolean over;
     @Nullable Alarm alarm;
@@ -76,10 +84,33 @@ final class LinuxProcess {
 
     /// The number of a thread in its own namespace.
     static int innerNumber(int process, int thread) {
-        String status = Linux.text("/proc/" + process + "/task/" + thread + "/status");
-        int line = status.indexOf("NSpid:");
+        return innermost("/proc/" + process + "/task/" + thread, "NSpid:", thread);
+    }
+
+    /// Its thread that the program knows by this number.
+    @Nullable LinuxThread thread(int number) {
+        return threads.values().stream()
+                .filter(each -> each.number() == number)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// The number of its group of processes, as the program sees it.
+    int group() {
+        return innermost("/proc/" + id, "NSpgid:", -1);
+    }
+
+    /// Its parent for the kernel, as the supervisor sees it.
+    int parentId() {
+        return innermost("/proc/" + id, "PPid:", -1);
+    }
+
+    /// The last number of a line in the status of a process or thread.
+    private static int innermost(String folder, String name, int otherwise) {
+        String status = Linux.text(folder + "/status");
+        int line = status.indexOf(name);
         if (line < 0) {
-            return thread;
+            return otherwise;
         }
         int end = status.indexOf('\n', line);
         return Integer.parseInt(status.substring(status.lastIndexOf('\t', end) + 1, end).trim());
@@ -130,6 +161,25 @@ final class LinuxProcess {
         return Linux.readable(handle, handle, milliseconds) != 0;
     }
 
+    /// Waits for the end of a process that cannot go on.
+    void awaitEnd() {
+        long begun = Linux.clock(1);
+        do {
+            if (Linux.clock(1) - begun > LONGEST_END) {
+                throw new IllegalStateException(this + " does not end");
+            }
+            releasesThreads();
+        } while (!hasEnded(10));
+        releasesThreads();
+    }
+
+    /// A thread that ends while the [Tracer] has it stays until the tracer takes note, and so does its process.
+    private void releasesThreads() {
+        for (LinuxThread each : threads.values()) {
+            boolean unused = Tracer.hasStopped(each.id);
+        }
+    }
+
     /// It has another program now.
     ///
     /// @param newSpace says which processes mean the same by an address
@@ -138,6 +188,7 @@ final class LinuxProcess {
             descriptors = descriptors.copy();
         }
         descriptors.exec();
+        program.files.locks().givenBack();
         timers.forEach(Alarm::close);
         timers.clear();
         space = newSpace;

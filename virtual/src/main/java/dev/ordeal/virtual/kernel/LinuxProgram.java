@@ -181,7 +181,7 @@ public final class LinuxProgram extends Node {
     /// What one of Linux' clocks shows.
     long time(int clock) {
         return switch (clock) {
-            case 0, 5, 11 -> this.clock.wallNanos();
+            case 0, 5, 8, 11 -> this.clock.wallNanos();
             default -> this.clock.monotonicNanos();
         };
     }
@@ -248,9 +248,7 @@ public final class LinuxProgram extends Node {
                 long unused = Linux.call(SystemCall.KILL, each.id, SignalState.KILL, 0);
             }
             for (LinuxProcess each : killed) {
-                while (!each.hasEnded(100)) {
-                    Thread.onSpinWait();
-                }
+                each.awaitEnd();
                 processes.ended(each);
             }
             over();

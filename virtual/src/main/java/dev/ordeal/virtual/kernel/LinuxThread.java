@@ -16,6 +16,8 @@ final class LinuxThread extends Strand {
     /// Which thread of its process it is, in the order in which they began.
     private final int ordinal;
 
+    private int innerNumber;
+
     // The call that it has made
     long notification;
     int call;
@@ -45,6 +47,10 @@ final class LinuxThread extends Strand {
     /// While it waits for another thread without a call.
     @Nullable Spin spin;
 
+    /// The virtual time that it has worked.
+    long busyNanos;
+
+    private long countedUntil;
     private boolean over;
 
     LinuxThread(LinuxProcess process, int id) {
@@ -59,13 +65,31 @@ final class LinuxThread extends Strand {
     protected void run() {
         queued = false;
         if (!over) {
+            countedUntil = process.program.nanos();
             process.program.turns().take(this);
+            countsWork();
         }
+    }
+
+    /// Adds the virtual time of its turn so far to its work, and to that of its process.
+    void countsWork() {
+        long nanos = process.program.nanos() - countedUntil;
+        countedUntil += nanos;
+        busyNanos += nanos;
+        process.busyNanos += nanos;
     }
 
     /// The time that the processor has worked for its process, in which no other thread runs meanwhile.
     long workedNanos() {
         return Linux.clock((~process.id << 3) | 2);
+    }
+
+    /// Its number, as the program sees it.
+    int number() {
+        if (innerNumber == 0) {
+            innerNumber = LinuxProcess.innerNumber(process.id, id);
+        }
+        return innerNumber;
     }
 
     Memory memory() {

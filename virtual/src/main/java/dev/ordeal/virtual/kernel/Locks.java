@@ -1,31 +1,54 @@
 package dev.ordeal.virtual.kernel;
 
-import java.util.LinkedHashSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Locks of files. The kernel keeps them, but nobody waits in it.
 final class Locks {
     // Of flock
     private static final int DO_NOT_WAIT = 4;
-    private static final int GIVE_BACK = 8;
 
     // Of fcntl
     private static final int LOOK = 5;
     private static final int SET = 6;
+    private static final int AWAIT = 7;
     private static final int SET_FOR_FILE = 37;
+    private static final int AWAIT_FOR_FILE = 38;
+    private static final int EXCLUSIVE = 1;
     private static final int FREE = 2;
+    private static final int FROM_POSITION = 1;
+    private static final int FROM_END = 2;
+
+    /// Stands for whoever has a lock that belongs to an open file.
+    private static final int SOMEBODY = -1;
+
+    private static final int NOBODY = 0;
+
+    /// A line of `/proc/PID/fdinfo/NUMBER`: the kind of a lock, its first byte and its last.
+    private static final Pattern HELD =
+            Pattern.compile("(?:POSIX|OFDLCK) +ADVISORY +(READ|WRITE) \\S+ \\S+ (\\d+) (\\d+|EOF)");
 
     private static final Scratch LOCK = new Scratch(32);
 
-    private final Set<LinuxThread> waiting = new LinkedHashSet<>();
+    /// A descriptor by which a process has asked for a lock.
+    private record Holder(LinuxProcess process, int descriptor) {}
+
+    private final Map<Holder, FileView.Inode> holders = new LinkedHashMap<>();
+
+    /// Who waits, and the process that it waits for.
+    private final Map<LinuxThread, Integer> waiting = new LinkedHashMap<>();
 
     /// Whether a command of `fcntl` takes or gives back a lock.
     static boolean isSetBy(int command) {
         return command == SET
-                || command == SET + 1
+                || command == AWAIT
                 || command == SET_FOR_FILE
-                || command == SET_FOR_FILE + 1;
+                || command == AWAIT_FOR_FILE;
     }
 
     /// `flock`: the lock belongs to the open file, so the supervisor can take it.
@@ -37,50 +60,111 @@ final class Locks {
         }
         long result = Linux.call(SystemCall.FLOCK, file, a[1] | DO_NOT_WAIT, 0);
         Linux.close(file);
-        if ((a[1] & GIVE_BACK) != 0) {
-            givenBack();
+        if (!thread.hasWaited()) {
+            givenBack(); // Whoever asks for another kind of lock loses the one that it had.
         }
         boolean waits = result == LinuxError.AGAIN && (a[1] & DO_NOT_WAIT) == 0;
-        return waits ? waits(thread) : result;
+        return waits ? waits(thread, SOMEBODY) : result;
     }
 
     /// `fcntl`: the lock belongs to the process, which asks the kernel when nobody has it.
     long range(LinuxThread thread) {
-        long[] a = thread.arguments;
-        byte[] wanted = thread.memory().bytes(a[2], 32);
-        if (wanted[0] == FREE) {
-            givenBack();
-            return Calls.BY_KERNEL;
-        }
-        if (a[1] == SET || a[1] == SET_FOR_FILE) {
-            return Calls.BY_KERNEL;
-        }
-        int file = Linux.copy(thread.process.handle, (int) a[0]);
+        byte[] wanted = thread.memory().bytes(thread.arguments[2], 32);
+        int descriptor = (int) thread.arguments[0];
+        int file = Linux.copy(thread.process.handle, descriptor);
         if (file < 0) {
             return Calls.BY_KERNEL;
         }
-        LOCK.put(wanted, 0, 32);
-        if (a[1] > SET_FOR_FILE) {
-            long result = Linux.call(SystemCall.FCNTL, file, SET_FOR_FILE, LOCK.address);
-            Linux.close(file);
-            return result == LinuxError.AGAIN ? waits(thread) : result;
-        }
-        // Who would have to wait, asks the kernel when nobody has it.
-        long unused = Linux.call(SystemCall.FCNTL, file, LOOK, LOCK.address);
+        holders.keySet().removeIf(each -> each.process.over);
+        holders.put(new Holder(thread.process, descriptor), FileView.inode(file));
+        long answer = wanted[0] == FREE ? Calls.BY_KERNEL : take(thread, file, wanted);
         Linux.close(file);
-        boolean isFree = (LOCK.getInt(0) & 0xffff) == FREE || LOCK.getInt(24) == thread.process.id;
-        return isFree ? Calls.BY_KERNEL : waits(thread);
+        if (answer != Calls.WAITS && wanted[0] != EXCLUSIVE) {
+            givenBack(); // A shared lock may take the place of an exclusive one.
+        }
+        return answer;
     }
 
-    private long waits(LinuxThread thread) {
-        waiting.add(thread);
+    private long take(LinuxThread thread, int file, byte[] wanted) {
+        int command = (int) thread.arguments[1];
+        LOCK.put(wanted, 0, 32);
+        if (command == AWAIT_FOR_FILE) {
+            long result = Linux.call(SystemCall.FCNTL, file, SET_FOR_FILE, LOCK.address);
+            return result == LinuxError.AGAIN ? waits(thread, SOMEBODY) : result;
+        }
+        if (command != AWAIT
+                || Linux.call(SystemCall.FCNTL, file, LOOK, LOCK.address) < 0
+                || (LOCK.getInt(0) & 0xffff) == FREE) {
+            return Calls.BY_KERNEL;
+        }
+        int holder = LOCK.getInt(24);
+        if (holder == thread.process.id) {
+            LOCK.put(wanted, 0, 32);
+            holder = otherHolder(thread.process, file);
+        }
+        if (holder == NOBODY) {
+            return Calls.BY_KERNEL;
+        }
+        return waitsFor(holder, thread.process.id) ? LinuxError.DEADLOCK : waits(thread, holder);
+    }
+
+    /// Who else is in the way of the wanted lock. The kernel names only the first lock that it finds, also one of the asking process.
+    private int otherHolder(LinuxProcess asking, int file) {
+        long start =
+                LOCK.getLong(8)
+                        + switch (LOCK.getInt(0) >> 16) {
+                            case FROM_POSITION -> Linux.call(SystemCall.LSEEK, file, 0, 1);
+                            case FROM_END -> FileView.size(file);
+                            default -> 0;
+                        };
+        long length = LOCK.getLong(16);
+        long first = start + Math.min(0, length);
+        long last = length == 0 ? Long.MAX_VALUE : start + Math.max(0, length) - 1;
+        boolean isExclusive = (LOCK.getInt(0) & 0xffff) == EXCLUSIVE;
+        FileView.Inode inode = FileView.inode(file);
+        for (Holder each : holders.keySet()) {
+            if (each.process == asking || !inode.equals(holders.get(each))) {
+                continue;
+            }
+            Matcher held =
+                    HELD.matcher(
+                            Linux.text("/proc/" + each.process.id + "/fdinfo/" + each.descriptor));
+            while (held.find()) {
+                if ((isExclusive || held.group(1).equals("WRITE"))
+                        && Long.parseLong(held.group(2)) <= last
+                        && (held.group(3).equals("EOF")
+                                || Long.parseLong(held.group(3)) >= first)) {
+                    return each.process.id;
+                }
+            }
+        }
+        return NOBODY;
+    }
+
+    /// Whether a process waits for another one, perhaps by way of others.
+    private boolean waitsFor(int process, int other) {
+        Set<Integer> reached = new HashSet<>(Set.of(process));
+        for (int steps = 0; steps < waiting.size(); steps++) {
+            waiting.forEach((thread, holder) -> {
+                if (reached.contains(thread.process.id)
+                        && thread.call == SystemCall.FCNTL
+                        && thread.hasWaited()) {
+                    reached.add(holder);
+                }
+            });
+        }
+        return reached.contains(other);
+    }
+
+    private long waits(LinuxThread thread, int holder) {
+        waiting.put(thread, holder);
         return Calls.WAITS;
     }
 
     /// A lock may be free now: it was given back, or a file or a process is gone.
     void givenBack() {
         if (!waiting.isEmpty()) {
-            List<LinuxThread> woken = List.copyOf(waiting);
+            List<LinuxThread> woken = List.copyOf(waiting.keySet());
             waiting.clear();
             woken.forEach(LinuxThread::wake);
         }

@@ -7,6 +7,11 @@ import java.nio.ByteOrder;
 final class ProcessCalls {
     private static final int DO_NOT_WAIT = 1;
 
+    // Of waitid
+    private static final int ANY = 0;
+    private static final int ONE = 1;
+    private static final int OF_GROUP = 2;
+
     private final LinuxProgram program;
 
     ProcessCalls(LinuxProgram program) {
@@ -17,11 +22,14 @@ final class ProcessCalls {
         long[] a = thread.arguments;
         Memory memory = thread.memory();
         return switch (thread.call) {
-            case SystemCall.WAIT4 -> awaitChild(thread, (int) a[0], (a[2] & DO_NOT_WAIT) != 0);
-            case SystemCall.WAITID -> {
-                int child = a[0] == 1 ? (int) a[1] : -1;
-                yield awaitChild(thread, child, (a[3] & DO_NOT_WAIT) != 0);
-            }
+            case SystemCall.WAIT4 -> awaitChild(thread, (int) a[0], a[2], a[3]);
+            case SystemCall.WAITID ->
+                    switch ((int) a[0]) {
+                        case ANY -> awaitChild(thread, -1, a[3], a[4]);
+                        case ONE -> awaitChild(thread, (int) a[1], a[3], a[4]);
+                        case OF_GROUP -> awaitChild(thread, -(int) a[1], a[3], a[4]);
+                        default -> LinuxError.INVALID;
+                    };
             case SystemCall.SET_TID_ADDRESS -> {
                 thread.clearedAtEnd = a[0];
                 yield Calls.BY_KERNEL;
@@ -59,27 +67,51 @@ final class ProcessCalls {
                 yield 0;
             }
             case SystemCall.MMAP -> program.files.maps(thread);
+            case SystemCall.CLONE3, SystemCall.PIDFD_OPEN ->
+                    LinuxError.NOT_THERE; // Runtimes try them, and know older ways.
             default -> {
-                // Older ways exist for all of these, and programs take them.
+                program.lacks("system call " + SystemCall.name(thread.call));
                 yield LinuxError.NOT_THERE;
             }
         };
     }
 
     /// The kernel answers at once if a child has ended, or if there is none.
-    private long awaitChild(LinuxThread thread, int wanted, boolean doesNotWait) {
-        if (doesNotWait) {
+    ///
+    /// @param wanted as `waitpid` has it: a process, -1 for any, 0 for the own group, or another group, negative
+    /// @param usage where the program wants to hear how much the child has worked; 0: nowhere
+    private long awaitChild(LinuxThread thread, int wanted, long options, long usage) {
+        boolean waits = (options & DO_NOT_WAIT) == 0;
+        if (!waits && usage == 0) {
             return Calls.BY_KERNEL;
         }
         boolean anyLives = false;
         for (LinuxProcess each : program.processes().children(thread.process)) {
-            if (wanted <= 0 || each.number == wanted) {
+            if (isWanted(each, wanted, thread.process)) {
                 if (each.over) {
+                    replacesUsage(thread, usage);
                     return Calls.BY_KERNEL;
                 }
                 anyLives = true;
             }
         }
-        return anyLives ? Calls.WAITS : Calls.BY_KERNEL;
+        return anyLives && waits ? Calls.WAITS : Calls.BY_KERNEL;
+    }
+
+    private static boolean isWanted(LinuxProcess child, int wanted, LinuxProcess parent) {
+        if (wanted > 0) {
+            return child.number == wanted;
+        }
+        return wanted == -1 || child.group() == (wanted == 0 ? parent.group() : -wanted);
+    }
+
+    /// The kernel writes the real one, so the thread is held before it can read it.
+    private void replacesUsage(LinuxThread thread, long at) {
+        if (at != 0) {
+            TimeCalls.putUsage(thread.memory(), at, 0); // A bad address fails here.
+            thread.isHeld = thread.isHeld || Tracer.seize(thread.id);
+            thread.afterwards(() ->
+                    TimeCalls.putUsage(thread.memory(), at, program.processes().forgetsAwaited()));
+        }
     }
 }

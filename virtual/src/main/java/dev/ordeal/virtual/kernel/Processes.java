@@ -36,11 +36,37 @@ final class Processes {
 
     /// Those that a process has started, and not yet heard the end of.
     List<LinuxProcess> children(LinuxProcess parent) {
-        ended.removeIf(each -> !Linux.exists("/proc/" + each.id));
+        forgetsAwaited();
         List<LinuxProcess> children = new ArrayList<>(alive);
         children.addAll(ended);
         children.removeIf(each -> each.parent != parent);
         return children;
+    }
+
+    /// Forgets the ended processes that the kernel keeps no longer.
+    ///
+    /// @return the time that they have worked, which counts for their parents
+    long forgetsAwaited() {
+        long nanos = 0;
+        for (LinuxProcess each : List.copyOf(ended)) {
+            LinuxProcess parent = each.parent;
+            if (parent == null
+                    || !Linux.text("/proc/" + each.id + "/status").contains("State:\tZ")) {
+                ended.remove(each);
+                long worked = each.busyNanos + each.childrensNanos;
+                nanos += worked;
+                if (parent != null) {
+                    parent.childrensNanos += worked;
+                }
+            }
+        }
+        return nanos;
+    }
+
+    /// The parent of a process has ended. An ancestor takes its place if it has asked for that.
+    void adopted(LinuxProcess orphan) {
+        int id = orphan.parentId();
+        orphan.parent = alive.stream().filter(each -> each.id == id).findFirst().orElse(null);
     }
 
     /// The first process, with its first thread.
@@ -95,7 +121,10 @@ final class Processes {
     void ended(LinuxProcess process) {
         threads.values().removeIf(each -> each.process == process);
         alive.remove(process);
-        if (process.parent != null && !process.parent.over) {
+        LinuxProcess parent = process.parent;
+        if (parent != null
+                && !parent.over
+                && !SignalState.of(parent.id, parent.id).ignores(SignalState.CHILD)) {
             ended.add(process);
         }
         process.ends();

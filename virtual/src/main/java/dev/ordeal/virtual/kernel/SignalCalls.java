@@ -20,6 +20,9 @@ final class SignalCalls {
 
     long answer(LinuxThread thread) {
         long[] a = thread.arguments;
+        if (wouldStop(thread)) {
+            return LinuxError.NOT_PERMITTED;
+        }
         return switch (thread.call) {
             case SystemCall.KILL -> kill(thread, (int) a[0], (int) a[1]);
             case SystemCall.TGKILL -> {
@@ -128,6 +131,31 @@ final class SignalCalls {
 
     // Sending
 
+    /// Whether a call sends a signal that stops a process. Its next call would never come, and the whole run would wait for it.
+    private boolean wouldStop(LinuxThread by) {
+        long[] a = by.arguments;
+        int signal =
+                switch (by.call) {
+                    case SystemCall.KILL, SystemCall.TKILL, SystemCall.RT_SIGQUEUEINFO ->
+                            (int) a[1];
+                    case SystemCall.TGKILL, SystemCall.RT_TGSIGQUEUEINFO -> (int) a[2];
+                    default -> 0;
+                };
+        return SignalState.canStop(signal)
+                && program.processes().alive().stream()
+                        .anyMatch(each ->
+                                isMeant(by.process, each, (int) a[0]) && isRefused(each, signal));
+    }
+
+    private boolean isRefused(LinuxProcess to, int signal) {
+        boolean stops =
+                SignalState.canStop(signal) && SignalState.of(to.id, to.id).isStoppedBy(signal);
+        if (stops) {
+            program.lacks("signals that stop a process: signal " + signal + " was refused");
+        }
+        return stops;
+    }
+
     /// Whom a signal ends ends before the sender goes on. Otherwise its end, and what its parent hears of it, would come at any time.
     private long kill(LinuxThread by, int to, int signal) {
         if (SignalState.bit(signal) == 0) {
@@ -156,19 +184,9 @@ final class SignalCalls {
 
     private static boolean isMeant(LinuxProcess by, LinuxProcess candidate, int to) {
         if (to > 0) {
-            return candidate.number == to;
+            return candidate.number == to || candidate.thread(to) != null;
         }
-        return to == -1 || group(candidate) == (to == 0 ? group(by) : -to);
-    }
-
-    private static int group(LinuxProcess process) {
-        String status = Linux.text("/proc/" + process.id + "/status");
-        int line = status.indexOf("NSpgid:");
-        if (line < 0) {
-            return -1;
-        }
-        int end = status.indexOf('\n', line);
-        return Integer.parseInt(status.substring(status.lastIndexOf('\t', end) + 1, end).trim());
+        return to == -1 ? candidate != by : candidate.group() == (to == 0 ? by.group() : -to);
     }
 
     void send(LinuxProcess to, int signal) {
@@ -189,21 +207,17 @@ final class SignalCalls {
     ///
     /// @param thread the number of the thread that gets it; 0 for any
     void ofTimer(LinuxProcess to, int thread, int signal, long value) {
-        if (signal == 0 || to.over) {
+        if (signal == 0 || to.over || isRefused(to, signal)) {
             return;
         }
         INFORMATION.putInt(0, signal).putInt(8, OF_TIMER).putLong(24, value);
-        int receiver = 0;
-        for (LinuxThread each : to.threads.values()) {
-            if (thread != 0 && LinuxProcess.innerNumber(to.id, each.id) == thread) {
-                receiver = each.id;
-            }
-        }
+        LinuxThread receiver = thread == 0 ? null : to.thread(thread);
         long from = INFORMATION.address;
         long unused =
-                receiver == 0
+                receiver == null
                         ? Linux.call(SystemCall.RT_SIGQUEUEINFO, to.id, signal, from)
-                        : Linux.call(SystemCall.RT_TGSIGQUEUEINFO, to.id, receiver, signal, from);
+                        : Linux.call(
+                                SystemCall.RT_TGSIGQUEUEINFO, to.id, receiver.id, signal, from);
         sent(to, signal);
     }
 
@@ -225,6 +239,14 @@ final class SignalCalls {
             if (each instanceof SignalDescriptor) {
                 each.changed();
             }
+        }
+    }
+
+    void tellsParent(LinuxProcess ended) {
+        LinuxProcess parent = ended.parent;
+        if (parent != null && !parent.over) {
+            parent.threads.values().forEach(LinuxThread::wake);
+            sent(parent, SignalState.CHILD);
         }
     }
 

@@ -12,9 +12,11 @@ record SignalState(long shared, long own, long blocked, long ignored, long caugh
     static final int CHILD = 17;
     static final int URGENT = 23;
 
-    /// Without a handler, these do nothing or stop a process: CHLD, CONT, STOP, TSTP, TTIN, TTOU, URG, WINCH.
-    private static final long HARMLESS =
-            bit(17) | bit(18) | bit(19) | bit(20) | bit(21) | bit(22) | bit(23) | bit(28);
+    /// STOP, TSTP, TTIN, TTOU
+    private static final long STOPPING = bit(19) | bit(20) | bit(21) | bit(22);
+
+    /// Without a handler, these stop a process or do nothing: CHLD, CONT, URG, WINCH.
+    private static final long HARMLESS = STOPPING | bit(17) | bit(18) | bit(23) | bit(28);
 
     static long bit(int signal) {
         return signal < 1 || signal > 64 ? 0 : 1L << (signal - 1);
@@ -33,6 +35,19 @@ record SignalState(long shared, long own, long blocked, long ignored, long caugh
     private static long set(String status, String name) {
         int at = status.indexOf(name);
         return at < 0 ? 0 : Long.parseUnsignedLong(status, at + 8, at + 24, 16);
+    }
+
+    boolean ignores(int signal) {
+        return (ignored & bit(signal)) != 0;
+    }
+
+    /// Whether the signal stops the process, now or when it is let in.
+    boolean isStoppedBy(int signal) {
+        return (STOPPING & ~ignored & ~caught & bit(signal)) != 0;
+    }
+
+    static boolean canStop(int signal) {
+        return (STOPPING & bit(signal)) != 0;
     }
 
     long pending() {

@@ -16,6 +16,7 @@ final class SystemCall {
     static final int LSEEK = 8;
     static final int MMAP = 9;
     static final int MPROTECT = 10;
+    static final int RT_SIGACTION = 13;
     static final int IOCTL = 16;
     static final int PREAD64 = 17;
     static final int PWRITE64 = 18;

@@ -6,6 +6,13 @@ final class TimeCalls {
     private static final int NONBLOCKING = 0x800;
     private static final int CLOSES_ON_EXEC = 0x80000;
 
+    // Clocks of the processor. A negative one has the number of a process or thread in it.
+    private static final int OF_PROCESS = 2;
+    private static final int OF_THREAD = 3;
+    private static final int NAMES_THREAD = 4;
+
+    private static final long TICK = 10_000_000;
+
     /// Runtimes that poll every few microseconds would be most of the work. POSIX lets a sleep be longer.
     private static final long SHORTEST_SLEEP = 1_000_000;
 
@@ -25,7 +32,11 @@ final class TimeCalls {
         return switch (thread.call) {
             case SystemCall.CLOCK_GETTIME -> {
                 program.passes(LOOKS_NANOS);
-                memory.putNanos(a[1], program.time((int) a[0]));
+                long nanos = time(thread, (int) a[0]);
+                if (nanos < 0) {
+                    yield LinuxError.INVALID;
+                }
+                memory.putNanos(a[1], nanos);
                 yield 0;
             }
             case SystemCall.CLOCK_GETRES -> {
@@ -59,15 +70,22 @@ final class TimeCalls {
                         absolute ? 0 : a[3]);
             }
             case SystemCall.TIMES -> {
-                long ticks = program.time(1) / 10_000_000L;
+                program.passes(LOOKS_NANOS);
                 if (a[0] != 0) {
-                    memory.putLongs(a[0], ticks, 0, 0, 0);
+                    long own = time(thread, OF_PROCESS);
+                    memory.putLongs(a[0], own / TICK, 0, childrensNanos(process) / TICK, 0);
                 }
-                yield ticks;
+                yield program.time(1) / TICK;
             }
             case SystemCall.GETRUSAGE -> {
-                memory.put(a[1], new byte[144]);
-                putMicros(memory, a[1], program.time(2));
+                program.passes(LOOKS_NANOS);
+                long nanos =
+                        switch ((int) a[0]) {
+                            case -1 -> childrensNanos(process);
+                            case 1 -> time(thread, OF_THREAD);
+                            default -> time(thread, OF_PROCESS);
+                        };
+                putUsage(memory, a[1], nanos);
                 yield 0;
             }
             case SystemCall.TIMERFD_CREATE -> {
@@ -110,6 +128,39 @@ final class TimeCalls {
             default -> // A program does not set the clock of its machine.
                     LinuxError.NOT_PERMITTED;
         };
+    }
+
+    /// What a clock shows; negative if there is no such clock. Those of the processor count the virtual time that calls take.
+    private long time(LinuxThread asking, int clock) {
+        if (clock >= 0 && clock != OF_PROCESS && clock != OF_THREAD) {
+            return program.time(clock);
+        }
+        asking.countsWork();
+        boolean ofThread = clock == OF_THREAD || (clock < 0 && (clock & NAMES_THREAD) != 0);
+        int number = clock < 0 ? ~(clock >> 3) : 0;
+        if (number == 0) {
+            return ofThread ? asking.busyNanos : asking.process.busyNanos;
+        }
+        if (ofThread) {
+            LinuxThread thread = asking.process.thread(number);
+            return thread == null ? -1 : thread.busyNanos;
+        }
+        return program.processes().alive().stream()
+                .filter(each -> each.number == number)
+                .mapToLong(each -> each.busyNanos)
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private long childrensNanos(LinuxProcess parent) {
+        long unused = program.processes().forgetsAwaited();
+        return parent.childrensNanos;
+    }
+
+    /// Writes a `struct rusage`.
+    static void putUsage(Memory memory, long at, long busyNanos) {
+        memory.put(at, new byte[144]);
+        putMicros(memory, at, busyNanos);
     }
 
     private static void putMicros(Memory memory, long at, long nanos) {
@@ -171,7 +222,8 @@ final class TimeCalls {
     private long interval(LinuxThread thread) {
         long[] a = thread.arguments;
         if (a[0] != 0) {
-            return 0; // Timers of the processor's time, for profilers.
+            program.lacks("timers of the processor's time, as profilers use them");
+            return 0;
         }
         Memory memory = thread.memory();
         Alarm alarm = alarm(thread.process);

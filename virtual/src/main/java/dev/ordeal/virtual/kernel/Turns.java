@@ -179,6 +179,7 @@ final class Turns {
         filter.answer(thread, answer);
         if (thread.isHeld) {
             Tracer.awaitStop(thread.id);
+            thread.carriedOut();
             Tracer.letGoWithSignal(thread.id);
             thread.isHeld = false;
         }
@@ -420,13 +421,10 @@ final class Turns {
         if (process.over) {
             return;
         }
-        for (int waits = 0; !process.hasEnded(100); waits++) {
-            if (waits == 100) {
-                throw new IllegalStateException(process + " does not end");
-            }
-        }
+        process.awaitEnd();
         LinuxThread borrowedFrom = process.borrowedFrom;
         process.borrowedFrom = null;
+        List<LinuxProcess> orphans = processes.children(process);
         processes.ended(process);
         program.files.locks().givenBack();
         awaitTurn(borrowedFrom);
@@ -435,10 +433,14 @@ final class Turns {
             return;
         }
         futexes.wakeEverybody();
-        LinuxProcess parent = process.parent;
-        if (parent != null && !parent.over) {
-            parent.threads.values().forEach(LinuxThread::wake);
-            program.signals.sent(parent, SignalState.CHILD);
+        program.signals.tellsParent(process);
+        for (LinuxProcess each : orphans) {
+            processes.adopted(each);
+            if (each.over) {
+                program.signals.tellsParent(each);
+            } else {
+                program.signals.sent(each, 0); // It may have asked for a signal at this moment.
+            }
         }
     }
 }

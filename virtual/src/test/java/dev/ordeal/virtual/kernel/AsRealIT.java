@@ -71,6 +71,12 @@ final class AsRealIT {
         isTheSame(List.of("/bin/sh", "-c", script));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"children.py", "file_locks.py"})
+    void processesWaitForEachOther(String name) throws IOException, InterruptedException {
+        pythonPrograms(name);
+    }
+
     /// What programs in other languages ask the kernel for.
     @ParameterizedTest
     @ValueSource(strings = {"ipv6.py", "descriptors.py", "copies.py", "news.py", "locks.py"})

@@ -92,6 +92,23 @@ final class MachineIT {
     }
 
     @Test
+    void theKernelsFilesHaveItsTimes() throws IOException, InterruptedException {
+        String script =
+                """
+                files='/proc /proc/self /proc/self/fd/1 /proc/1/stat /dev /dev/null /dev/stdin /sys /etc/hosts'
+                (stat -c '%X %Y %Z' $files; stat -L -c '%X %Y %Z' $files) | sort -u
+                """;
+        assertThat(run(script, 1)).containsExactly("1800000000 1800000000 1800000000");
+    }
+
+    /// Real file systems use the inodes of deleted files again, if no other process is faster.
+    @Test
+    void eachNewFileHasANewInode() throws IOException, InterruptedException {
+        String script = "for i in 1 2 3; do : > file; stat -c %i file; rm file; done";
+        assertThat(run(script, 1)).hasSize(3).doesNotHaveDuplicates();
+    }
+
+    @Test
     void itInheritsNoSignalsOfTheRealMachine() throws IOException, InterruptedException {
         assertThat(run("grep -E 'Sig(Blk|Ign)' /proc/self/status | cut -f2; umask", 1))
                 .containsExactly("0000000000000000", "0000000000000000", "0022");

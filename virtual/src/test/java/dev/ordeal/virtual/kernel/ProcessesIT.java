@@ -1,0 +1,102 @@
+package dev.ordeal.virtual.kernel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// How processes of a simulated machine work, stop and end.
+@Tag("smoke")
+@Timeout(120)
+final class ProcessesIT {
+    @TempDir private Path folder;
+
+    private static List<String> python(String name) {
+        return List.of(
+                "python3", "-S", Path.of("src/test/python", name).toAbsolutePath().toString());
+    }
+
+    private List<String> run(List<String> command) throws IOException, InterruptedException {
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        LinuxProgram program = machines.start("one", command);
+        machines.run(program);
+        machines.printed.add("exit code " + program.exitCode());
+        return machines.printed;
+    }
+
+    @Test
+    void clocksOfTheProcessorCountWorkAndRepeat() throws IOException, InterruptedException {
+        List<String> printed = run(python("work.py"));
+
+        assertThat(printed)
+                .startsWith(
+                        "work [True, True, True, True, True]",
+                        "sleep [False, False, False, False, False]",
+                        "another thread [True, False, False, True, True]",
+                        "no child yet 0.0",
+                        "child [True, True]")
+                .isEqualTo(run(python("work.py")));
+    }
+
+    @Test
+    void signalsThatStopAProcessAreRefusedAndNamed() throws IOException, InterruptedException {
+        String script =
+                """
+                sleep 1 &
+                for signal in STOP TSTP; do kill -$signal $! $$ 2>/dev/null || echo refused; done
+                trap 'echo handled' TTIN; kill -TTIN $$; wait
+                """;
+
+        assertThat(run(List.of("/bin/sh", "-c", script)))
+                .containsExactly(
+                        "ordeal: virtual time has no signals that stop a process: signal 19 was refused",
+                        "refused",
+                        "ordeal: virtual time has no signals that stop a process: signal 20 was refused",
+                        "refused",
+                        "handled",
+                        "exit code 0");
+    }
+
+    @Test
+    void aProgramEndsWhileAThreadSpins() throws IOException, InterruptedException {
+        assertThat(run(python("spinning.py"))).endsWith("it spins", "exit code 0");
+    }
+
+    @Test
+    void aProgramIsKilledWhileAThreadSpins() throws IOException, InterruptedException {
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        LinuxProgram program = machines.start("one", python("spinning.py"));
+        machines.world.scheduler.run(80_000_000);
+        machines.world.crash(program);
+
+        assertThat(machines.printed).endsWith("it spins");
+        assertThat(program.exitCode()).isEqualTo(137);
+    }
+
+    @Test
+    void exitCodesAreKnownInAJvmThatIgnoresItsChildren() throws IOException, InterruptedException {
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        Scratch ignore = new Scratch(32).putLong(0, 1);
+        assertThat(Linux.call(SystemCall.RT_SIGACTION, SignalState.CHILD, ignore.address, 0, 8))
+                .isZero();
+        LinuxProgram program = machines.start("one", List.of("/bin/sh", "-c", "exit 7"));
+        machines.run(program);
+
+        assertThat(program.exitCode()).isEqualTo(7);
+    }
+
+    @Test
+    void nobodyWaitsForALauncherThatIsGone() throws IOException {
+        var unused = new SimulatedMachines(folder, 1);
+        Launcher launcher = Launcher.start(List.of("-d", "/missing", "--", "/bin/sh"), Map.of());
+        assertThat(Linux.call(SystemCall.WAIT4, launcher.id, 0, 0, 0)).isEqualTo(launcher.id);
+
+        assertThat(launcher.awaitEnd()).startsWith("cannot /missing");
+    }
+}
