@@ -153,7 +153,7 @@ static void mounts(struct bind *binds, int count) {
   }
 }
 
-// --- The network: an interface with the machine's address, and nothing behind it ---
+// --- The network: an interface with the machine's addresses, and nothing behind it ---
 
 struct request { struct nlmsghdr head; char rest[256]; };
 
@@ -203,9 +203,31 @@ static void raise_interface(long socket, int index, uint32_t address, int bits) 
   ask(socket, &own);
 }
 
+// The address of IPv6 ends as that of IPv4: fd10::2 beside 10.0.0.2. It is there at once, and the interface sends nothing because of it
+// (no ARP, no address of the link), so that its counters are the same in each run.
+static void add_ipv6(long socket, int index, uint32_t address) {
+  struct request silent, own;
+  begin(&silent, RTM_NEWLINK, 0);
+  struct ifinfomsg *link = more(&silent, sizeof *link);
+  link->ifi_index = index;
+  link->ifi_flags = link->ifi_change = 0x80; // IFF_NOARP
+  ask(socket, &silent);
+  put("/proc/sys/net/ipv6/conf/eth0/addr_gen_mode", "1");
+  put("/proc/sys/net/ipv6/conf/eth0/disable_ipv6", "0");
+  unsigned char bytes[16] = {0xfd, 0x10, [14] = (unsigned char)(address >> 8), (unsigned char)address};
+  begin(&own, RTM_NEWADDR, NLM_F_CREATE);
+  struct ifaddrmsg *at = more(&own, sizeof *at);
+  at->ifa_family = 10; // AF_INET6
+  at->ifa_prefixlen = 64;
+  at->ifa_flags = IFA_F_NODAD;
+  at->ifa_index = (unsigned)index;
+  attribute(&own, IFA_ADDRESS, bytes, sizeof bytes);
+  ask(socket, &own);
+}
+
 // A pair of which both ends are here. Where the kernel has no such pairs, the machine has only its loopback interface.
 static void network(uint32_t address) {
-  // The loopback interface has `::1`, as on most machines, and the other one has no address of IPv6.
+  // The loopback interface has `::1`, as on most machines, and the others get no addresses of IPv6 by themselves.
   put("/proc/sys/net/ipv6/conf/default/disable_ipv6", "1");
   put("/proc/sys/net/ipv6/conf/lo/disable_ipv6", "0");
   long socket = call(__NR_socket, 16 /* AF_NETLINK */, 3 | 0x80000, 0);
@@ -234,6 +256,7 @@ static void network(uint32_t address) {
   if (ask(socket, &pair) == 0) {
     raise_interface(socket, 3, 0, 0);
     raise_interface(socket, 2, wire, 8);
+    add_ipv6(socket, 2, address);
   }
   call(__NR_close, socket);
 }

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.virtual.kernel.LinuxProgram;
+import dev.ordeal.virtual.world.Host;
 import dev.ordeal.virtual.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -149,16 +150,20 @@ final class Machine {
         for (String each : List.of("tmp", "shm")) {
             Files.createDirectories(beside.resolve(each));
         }
-        String hosts =
-                world.net.hosts().stream()
-                        .map(each -> each.address.getHostAddress() + " " + each.name + "\n")
-                        .collect(Collectors.joining());
+        String hosts = world.net.hosts().stream().map(Machine::names).collect(Collectors.joining());
         Files.writeString(beside.resolve("hosts"), LOOPBACKS + hosts);
         Files.writeString(beside.resolve("hostname"), name + "\n");
         Files.writeString(beside.resolve("resolv.conf"), "");
         Files.writeString(beside.resolve("meminfo"), MEMORY);
         Files.writeString(beside.resolve("cpuinfo"), PROCESSOR);
         Files.writeString(beside.resolve("loadavg"), "0.00 0.00 0.00 1/100 100\n");
+    }
+
+    /// The name of a machine means its address of IPv4 alone, so that only programs that ask for IPv6 use it.
+    private static String names(Host host) {
+        return "%1$s %3$s\n%2$s ip6-%3$s\n"
+                .formatted(
+                        host.address.getHostAddress(), host.address6.getHostAddress(), host.name);
     }
 
     /// What the program needs of the real folders that its machine has of its own: all that stands there beside its files.

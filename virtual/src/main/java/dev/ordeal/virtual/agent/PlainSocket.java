@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.agent;
 
+import dev.ordeal.virtual.world.Binding;
 import dev.ordeal.virtual.world.Endpoint;
 import dev.ordeal.virtual.world.Host;
 import dev.ordeal.virtual.world.Listener;
@@ -94,8 +95,12 @@ final class PlainSocket extends SocketImpl {
     @Override
     protected void bind(InetAddress host, int port) throws IOException {
         bound =
-                sim.world.net.free(
-                        sim.node(), Host.asIpv4(new InetSocketAddress(host, port)), false);
+                sim.world
+                        .net
+                        .free(
+                                sim.node(),
+                                Binding.of(Host.asIpv4(new InetSocketAddress(host, port))))
+                        .at();
         address = host;
         localport = bound.getPort();
     }

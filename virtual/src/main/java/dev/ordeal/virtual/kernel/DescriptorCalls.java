@@ -214,7 +214,9 @@ final class DescriptorCalls {
             }
             default -> {
                 // Names of interfaces, for example, are asked at any socket.
-                yield in instanceof Socket ? Calls.BY_KERNEL : LinuxError.NOT_A_TERMINAL;
+                yield in instanceof Socket || in instanceof Netlink
+                        ? Calls.BY_KERNEL
+                        : LinuxError.NOT_A_TERMINAL;
             }
         };
     }

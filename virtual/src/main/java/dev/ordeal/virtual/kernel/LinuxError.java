@@ -26,6 +26,7 @@ final class LinuxError {
     static final long NO_DESTINATION = -89;
     static final long TOO_LONG = -90;
     static final long NO_OPTION = -92;
+    static final long NO_PROTOCOL = -93;
     static final long NOT_SUPPORTED = -95;
     static final long NO_FAMILY = -97;
     static final long ADDRESS_IN_USE = -98;

@@ -1,23 +1,28 @@
 package dev.ordeal.virtual.kernel;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A socket between processes of one machine (`AF_UNIX`): a stream, or packets.
 final class LocalSocket extends Socket {
-    private static final int STREAM = 1;
     private static final int ROOM = 208 << 10;
-
-    private final LinuxProgram program;
 
     /// The process that made it, or connected to it.
     private final LinuxProcess owner;
 
     private final Bytes arrived = new Bytes(ROOM);
 
-    /// The sizes of the packets among the bytes that have arrived; empty for a stream.
-    private final ArrayDeque<Integer> packets = new ArrayDeque<>();
+    private record Packet(int size, String sender) {}
+
+    /// The packets among the bytes that have arrived; empty for a stream.
+    private final ArrayDeque<Packet> packets = new ArrayDeque<>();
+
+    /// Those that found no room here.
+    private final Set<LocalSocket> senders = new LinkedHashSet<>();
 
     /// What travels with the bytes that have arrived.
     private final Parcels parcels = new Parcels();
@@ -25,17 +30,19 @@ final class LocalSocket extends Socket {
     /// What travels with the next bytes that this end writes.
     private List<Parcels.Content> gives = List.of();
 
+    /// Its name as the program wrote it, and as others find it.
     private String name = "";
+
+    private String path = "";
     private boolean listens;
     private final ArrayDeque<LocalSocket> backlog = new ArrayDeque<>();
     private @Nullable LocalSocket peer;
-    private boolean ended;
-    private boolean shut;
+    private boolean inputShut;
+    private boolean outputShut;
 
     LocalSocket(LinuxProcess owner, int type) {
         super(owner.program, SocketName.LOCAL, type);
         this.owner = owner;
-        program = owner.program;
     }
 
     static LocalSocket[] pair(LinuxProcess owner, int type) {
@@ -50,17 +57,21 @@ final class LocalSocket extends Socket {
 
     @Override
     long bind(LinuxThread thread, long at, int size) {
-        String path =
-                Paths.absolute(thread.process, -100, SocketName.local(thread.memory(), at, size));
-        if (!path.startsWith("@")) {
-            long made = Linux.makeSocket(program.files.paths().real(path));
+        if (!name.isEmpty()) {
+            return LinuxError.INVALID;
+        }
+        String wanted = SocketName.local(thread.memory(), at, size);
+        String absolute = Paths.absolute(thread.process, -100, wanted);
+        if (!absolute.startsWith("@")) {
+            long made = Linux.makeSocket(program.files.paths().real(absolute));
             if (made < 0) {
                 return made == LinuxError.EXISTS ? LinuxError.ADDRESS_IN_USE : made;
             }
-        } else if (program.localSockets().containsKey(path)) {
+        } else if (program.localSockets().containsKey(absolute)) {
             return LinuxError.ADDRESS_IN_USE;
         }
-        name = path;
+        name = wanted;
+        path = absolute;
         program.localSockets().put(path, this);
         return 0;
     }
@@ -77,28 +88,33 @@ final class LocalSocket extends Socket {
     }
 
     @Override
+    boolean refusesAccept() {
+        return !listens || (inputShut && backlog.isEmpty() && !nonblocking);
+    }
+
+    @Override
     @Nullable Socket accept() {
         return backlog.poll();
     }
 
     @Override
     long connect(LinuxThread thread, long at, int size) {
-        String path =
+        String wanted =
                 Paths.absolute(thread.process, -100, SocketName.local(thread.memory(), at, size));
-        LocalSocket there = program.localSockets().get(path);
+        LocalSocket there = program.localSockets().get(wanted);
         if (there == null) {
-            return path.startsWith("@") || Linux.exists(program.files.paths().real(path))
+            return wanted.startsWith("@") || Linux.exists(program.files.paths().real(wanted))
                     ? LinuxError.REFUSED
                     : LinuxError.NO_ENTRY;
         }
-        if (type() != STREAM && !there.listens) {
+        if (type() == DATAGRAM) {
             peer = there;
             return 0;
         }
         if (peer != null) {
             return LinuxError.CONNECTED;
         }
-        if (!there.listens) {
+        if (!there.listens || there.inputShut) {
             return LinuxError.REFUSED;
         }
         LocalSocket accepted = new LocalSocket(there.owner, type());
@@ -121,17 +137,13 @@ final class LocalSocket extends Socket {
     }
 
     @Override
-    long peer(Memory memory, long to, long size) {
-        if (peer == null) {
-            return LinuxError.NOT_CONNECTED;
+    byte[] value(SocketOption option) {
+        if (option != SocketOption.SO_PEERCRED || peer == null) {
+            return super.value(option);
         }
         LinuxProcess by = peer.owner;
         String status = Linux.text("/proc/" + by.id + "/status");
-        java.nio.ByteBuffer who =
-                java.nio.ByteBuffer.allocate(12).order(java.nio.ByteOrder.LITTLE_ENDIAN);
-        who.putInt(by.number).putInt(user(status, "Uid:")).putInt(user(status, "Gid:"));
-        SocketName.put(memory, to, size, who.array());
-        return 0;
+        return SocketOptions.ints(by.number, user(status, "Uid:"), user(status, "Gid:"));
     }
 
     private static int user(String status, String which) {
@@ -145,54 +157,67 @@ final class LocalSocket extends Socket {
 
     @Override
     int ready() {
+        int ready = readyByEnds(inputShut, outputShut);
         if (listens) {
-            return backlog.isEmpty() ? 0 : IN;
+            return ready | (backlog.isEmpty() ? 0 : IN);
         }
-        int ready = arrived.size() > 0 || !packets.isEmpty() || ended ? IN : 0;
+        ready |= arrived.size() > 0 || !packets.isEmpty() ? IN : 0;
         if (peer == null) {
             return ready | OUT | (type() == STREAM ? HANGUP : 0);
         }
-        return ready
-                | (peer.arrived.room() > 0 || peer.isClosed() ? OUT : 0)
-                | (ended ? PEER_CLOSED | (shut || peer.isClosed() ? HANGUP : 0) : 0);
+        return ready | (peer.arrived.room() > 0 || peer.isClosed() ? OUT : 0);
     }
 
     @Override
     int available() {
-        return type() == STREAM ? arrived.size() : packets.isEmpty() ? 0 : packets.element();
+        if (type() == STREAM) {
+            return arrived.size();
+        }
+        return packets.isEmpty() ? 0 : packets.element().size;
     }
 
     @Override
-    long read(Memory memory, List<Memory.Piece> to) {
-        byte[] bytes;
+    long receive(Memory memory, List<Memory.Piece> to, int flags, Envelope envelope) {
+        int room = Memory.size(to);
+        int size;
+        String sender;
         if (type() == STREAM) {
             if (arrived.size() == 0) {
-                return ended || Memory.size(to) == 0 ? 0 : Calls.WAITS;
+                return inputShut || room == 0 ? 0 : Calls.WAITS;
             }
-            bytes = arrived.take(parcels.readable(Memory.size(to)));
+            size = parcels.readable(room);
+            sender = peer == null ? "" : peer.name;
         } else {
-            Integer size = packets.poll();
-            if (size == null) {
-                return ended ? 0 : Calls.WAITS;
+            Packet packet = packets.peek();
+            if (packet == null) {
+                return type() == PACKETS && inputShut ? 0 : noPacket(inputShut, flags);
             }
-            bytes = arrived.take(size);
+            size = packet.size;
+            sender = packet.sender;
+            envelope.packetSize = size;
         }
-        parcels.take(bytes.length);
+        if (!sender.isEmpty()) {
+            envelope.sender = SocketName.of(sender);
+        }
+        byte[] bytes = (flags & PEEK) == 0 ? take(size) : arrived.peek(size);
         memory.scatter(to, bytes);
-        if (peer != null) {
-            peer.changed();
-        }
-        return Math.min(bytes.length, Memory.size(to));
+        return Math.min(bytes.length, room);
     }
 
-    /// What would be read next, without taking it.
-    long peek(Memory memory, List<Memory.Piece> to) {
-        if (available() == 0) {
-            return read(memory, to);
+    private byte[] take(int most) {
+        byte[] bytes = arrived.take(most);
+        packets.poll();
+        parcels.take(bytes.length);
+        if (peer != null) {
+            senders.add(peer);
         }
-        byte[] bytes = arrived.peek(Math.min(available(), Memory.size(to)));
-        memory.scatter(to, bytes);
-        return bytes.length;
+        wakeSenders();
+        return bytes;
+    }
+
+    private void wakeSenders() {
+        senders.forEach(Description::changed);
+        senders.clear();
     }
 
     /// Lets descriptors travel with the next bytes that are written.
@@ -222,22 +247,27 @@ final class LocalSocket extends Socket {
         if (to == null) {
             return LinuxError.NOT_CONNECTED;
         }
-        if (to.isClosed() || shut) {
-            return type() == STREAM ? LinuxError.BROKEN_PIPE : LinuxError.REFUSED;
+        if (type() == DATAGRAM && to.isClosed()) {
+            return LinuxError.REFUSED;
+        }
+        if (outputShut || to.inputShut) {
+            return type() == STREAM ? LinuxError.BROKEN_PIPE : Turns.BROKEN_PIPE_WITHOUT_SIGNAL;
         }
         boolean whole = type() != STREAM;
+        if (whole && bytes.length > ROOM) {
+            return LinuxError.TOO_LONG;
+        }
         if (to.arrived.room() == 0 || (whole && to.arrived.room() < bytes.length)) {
+            to.senders.add(this);
             return Calls.WAITS;
         }
         byte[] part =
-                bytes.length <= to.arrived.room()
-                        ? bytes
-                        : java.util.Arrays.copyOf(bytes, to.arrived.room());
+                bytes.length <= to.arrived.room() ? bytes : Arrays.copyOf(bytes, to.arrived.room());
         to.arrived.add(part);
         to.parcels.add(part.length, gives);
         gives = List.of();
         if (whole) {
-            to.packets.add(part.length);
+            to.packets.add(new Packet(part.length, name));
         }
         to.changed();
         return part.length;
@@ -253,33 +283,33 @@ final class LocalSocket extends Socket {
     }
 
     @Override
-    long shutdown(int how) {
-        if (how != 1) {
-            ended = true;
-            changed();
-        }
-        if (how != 0 && !shut) {
-            shut = true;
-            endsPeer();
-        }
+    long shutdown(boolean input, boolean output) {
+        inputShut |= input;
+        outputShut |= output;
+        changed();
+        tellPeer(input, output);
+        wakeSenders();
         return 0;
     }
 
-    private void endsPeer() {
-        if (peer != null && peer.peer == this) {
-            peer.ended = true;
+    /// The other end of a connection has the opposite directions ended.
+    private void tellPeer(boolean input, boolean output) {
+        if (peer != null && type() != DATAGRAM) {
+            peer.inputShut |= output;
+            peer.outputShut |= input;
             peer.changed();
         }
     }
 
     @Override
     void close() {
-        program.localSockets().remove(name, this);
+        program.localSockets().remove(path, this);
         backlog.forEach(each -> {
             each.release();
         });
         parcels.dropAll();
         gives(List.of());
-        endsPeer();
+        tellPeer(true, true);
+        wakeSenders();
     }
 }

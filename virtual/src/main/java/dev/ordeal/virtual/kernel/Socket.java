@@ -1,36 +1,26 @@
 package dev.ordeal.virtual.kernel;
 
-import java.util.HashMap;
-import java.util.Map;
+import dev.ordeal.virtual.kernel.SocketOption.Level;
+import dev.ordeal.virtual.world.Host;
+import java.net.InetSocketAddress;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// What sockets of all kinds have in common.
 abstract class Socket extends Description {
-    private static final int SOCKET = 1;
-    private static final int TYPE = 3;
-    private static final int ERROR_OF = 4;
-    private static final int SEND_ROOM = 7;
-    private static final int RECEIVE_ROOM = 8;
-    private static final int LINGER = 13;
-    private static final int PEER = 17;
-    private static final int RECEIVE_TIME = 20;
-    private static final int SEND_TIME = 21;
-    private static final int ACCEPTS = 30;
-    private static final int PROTOCOL = 38;
-    private static final int DOMAIN = 39;
-    private static final int SHARED_PORT = 15;
-    private static final int IPV6 = 41;
-    private static final int ONLY_IPV6 = 26;
-    private static final int TCP = 6;
-    private static final int UDP = 17;
-    private static final int SEGMENT = 2;
+    // Types
+    static final int STREAM = 1;
+    static final int DATAGRAM = 2;
+    static final int PACKETS = 5;
 
-    private record Option(int level, int name) {}
+    // Flags of sending and receiving
+    static final int PEEK = 0x2;
+    static final int DO_NOT_WAIT = 0x40;
 
-    private final LinuxProgram program;
+    final LinuxProgram program;
+    final SocketOptions options = new SocketOptions();
     private final int family;
     private final int type;
-    private final Map<Option, byte[]> options = new HashMap<>();
 
     Socket(LinuxProgram program, int family, int type) {
         this.program = program;
@@ -58,6 +48,11 @@ abstract class Socket extends Description {
         return LinuxError.NOT_SUPPORTED;
     }
 
+    /// Whether a call that finds no new connection fails, and does not wait.
+    boolean refusesAccept() {
+        return !isListening();
+    }
+
     /// The next new connection; null if there is none.
     @Nullable Socket accept() {
         return null;
@@ -79,114 +74,171 @@ abstract class Socket extends Description {
         return false;
     }
 
-    /// Ends a direction.
+    /// Ends one direction or both. Whoever waits for the socket looks again.
+    abstract long shutdown(boolean input, boolean output);
+
+    /// Reads into the memory of a program, as [#read] does.
     ///
-    /// @param how 0: nothing more is read; 1: nothing more is written; 2: both
-    long shutdown(int how) {
-        return 0;
+    /// @param flags of the call, such as [#PEEK]
+    /// @param envelope is filled with what came with the bytes
+    abstract long receive(Memory memory, List<Memory.Piece> to, int flags, Envelope envelope);
+
+    @Override
+    final long read(Memory memory, List<Memory.Piece> to) {
+        return receive(memory, to, 0, new Envelope());
+    }
+
+    /// What a socket for packets answers if it has none. After the end of its input, only a call that would wait hears of that end.
+    long noPacket(boolean inputShut, int flags) {
+        return inputShut && !nonblocking && (flags & DO_NOT_WAIT) == 0 ? 0 : Calls.WAITS;
+    }
+
+    /// What a poll says of the directions that have ended.
+    static int readyByEnds(boolean input, boolean output) {
+        if (!input) {
+            return 0;
+        }
+        return IN | PEER_CLOSED | (output ? HANGUP : 0);
     }
 
     // Options
 
-    long option(Memory memory, int level, int name, long to, long size) {
-        byte[] value = options.get(new Option(level, name));
-        if (value == null && level == SOCKET && name == PEER) {
-            return peer(memory, to, size);
+    long option(Memory memory, int level, int number, long to, long sizeAt) {
+        if (!hasLevel(level)) {
+            return LinuxError.NOT_SUPPORTED;
         }
-        if (value == null) {
-            value = new byte[4];
-            int number = usual(level, name);
-            for (int i = 0; i < 4; i++) {
-                value[i] = (byte) (number >> (8 * i));
-            }
+        SocketOption option = SocketOption.of(level, number);
+        if (option == null || option.use == SocketOption.Use.REFUSED) {
+            lacks(option, level, number);
+            return LinuxError.NO_OPTION;
         }
-        SocketName.put(memory, to, size, value);
+        int room = memory.i32(sizeAt);
+        if (room < 0) {
+            return LinuxError.INVALID;
+        }
+        byte[] value = value(option);
+        int size = Math.min(room, value.length);
+        memory.put(to, value, 0, size);
+        memory.putInt(sizeAt, size);
         return 0;
     }
 
-    /// Which process is at the other end, and whose it is.
-    long peer(Memory memory, long to, long size) {
-        return LinuxError.NO_OPTION;
-    }
-
-    private int protocol() {
-        if (!SocketName.isInternet(family)) {
-            return 0;
-        }
-        return type == 1 ? TCP : UDP;
-    }
-
-    private int usual(int level, int name) {
-        if (level == TCP) {
-            return name == SEGMENT ? 1448 : 0;
-        }
-        if (level != SOCKET) {
-            return 0;
-        }
-        return switch (name) {
-            case TYPE -> type;
-            case ERROR_OF -> takeError();
-            case SEND_ROOM -> 87_040;
-            case RECEIVE_ROOM -> 131_072;
-            case ACCEPTS -> isListening() ? 1 : 0;
-            case PROTOCOL -> protocol();
-            case DOMAIN -> family;
-            default -> 0;
+    /// What a program reads as the value of an option.
+    byte[] value(SocketOption option) {
+        return switch (option) {
+            case SO_TYPE -> SocketOptions.ints(type);
+            case SO_ERROR -> SocketOptions.ints(takeError());
+            case SO_ACCEPTCONN -> SocketOptions.ints(isListening() ? 1 : 0);
+            case SO_PROTOCOL -> SocketOptions.ints(protocol());
+            case SO_DOMAIN -> SocketOptions.ints(family);
+            case SO_PEERCRED -> SocketOptions.ints(0, -1, -1); // no process, no user, no group
+            default -> options.get(option);
         };
     }
 
-    long setOption(Memory memory, int level, int name, long from, int size) {
-        if (size < 0 || size > 4096) {
+    int protocol() {
+        if (!SocketName.isInternet(family)) {
+            return 0;
+        }
+        return type == STREAM ? Level.TCP : Level.UDP;
+    }
+
+    private boolean hasLevel(int level) {
+        if (level == Level.SOCKET || !SocketName.isInternet(family)) {
+            return level == Level.SOCKET;
+        }
+        return level == Level.IP
+                || level == protocol()
+                || (level == Level.IPV6 && family == SocketName.INTERNET_6);
+    }
+
+    long setOption(Memory memory, int level, int number, long from, int size) {
+        if (!hasLevel(level)) {
+            return SocketName.isInternet(family) ? LinuxError.NO_OPTION : LinuxError.NOT_SUPPORTED;
+        }
+        SocketOption option = SocketOption.of(level, number);
+        if (option == null) {
+            lacks(null, level, number);
+            return 0;
+        }
+        if (option.use == SocketOption.Use.REFUSED) {
+            lacks(option, level, number);
+            return LinuxError.NO_OPTION;
+        }
+        if (size < option.leastSize() || size > 4096) {
             return LinuxError.INVALID;
         }
-        byte[] value = memory.bytes(from, size);
-        if (level == SOCKET && (name == SEND_ROOM || name == RECEIVE_ROOM)) {
-            int doubled = Math.max(2304, 2 * memory.i32(from)); // Linux counts its own needs, too.
-            value =
-                    new byte[] {
-                        (byte) doubled,
-                        (byte) (doubled >> 8),
-                        (byte) (doubled >> 16),
-                        (byte) (doubled >> 24)
-                    };
+        if (option.use == SocketOption.Use.READ) {
+            return LinuxError.NO_OPTION;
         }
-        options.put(new Option(level, name), value);
+        byte[] before = options.get(option);
+        options.set(option, memory.bytes(from, size));
+        if (!isValid(option)) {
+            options.set(option, before);
+            return LinuxError.INVALID;
+        }
+        if (option.use == SocketOption.Use.IGNORED && options.number(option) != option.usual) {
+            lacks(option, level, number);
+        }
+        follows(option);
         return 0;
     }
 
-    private boolean isOn(int level, int name) {
-        byte[] value = options.get(new Option(level, name));
-        return value != null && value.length > 0 && value[0] != 0;
+    private boolean isValid(SocketOption option) {
+        return switch (option) {
+            case IPV6_V6ONLY -> !hasPort();
+            case TCP_KEEPIDLE, TCP_KEEPINTVL ->
+                    options.number(option) > 0 && options.number(option) <= Short.MAX_VALUE;
+            case TCP_KEEPCNT ->
+                    options.number(option) > 0 && options.number(option) <= Byte.MAX_VALUE;
+            case TCP_USER_TIMEOUT -> options.number(option) >= 0;
+            default -> true;
+        };
     }
 
-    /// Whether others that say so too can have the same port (`SO_REUSEPORT`).
-    boolean sharesPort() {
-        return isOn(SOCKET, SHARED_PORT);
+    private void lacks(@Nullable SocketOption known, int level, int number) {
+        program.lacks("socket option " + (known == null ? number + " of level " + level : known));
     }
 
-    /// Whether a socket of IPv6 leaves IPv4 to others.
-    boolean isOnlyIpv6() {
-        return isOn(IPV6, ONLY_IPV6);
-    }
-
-    /// Whether closing it breaks the connection.
-    boolean abortsAtClose() {
-        byte[] linger = options.get(new Option(SOCKET, LINGER));
-        return linger != null && linger.length >= 8 && linger[0] != 0 && linger[4] == 0;
-    }
+    /// An option has been set.
+    void follows(SocketOption option) {}
 
     /// How long a call waits at most, in nanoseconds; 0: as long as it takes.
     long patience(int call) {
-        boolean sends =
-                call == SystemCall.SENDTO
-                        || call == SystemCall.SENDMSG
-                        || call == SystemCall.WRITE
-                        || call == SystemCall.WRITEV;
-        byte[] time = options.get(new Option(SOCKET, sends ? SEND_TIME : RECEIVE_TIME));
-        if (time == null || time.length < 16) {
-            return 0;
+        return options.nanos(
+                switch (call) {
+                    case SystemCall.SENDTO,
+                            SystemCall.SENDMSG,
+                            SystemCall.SENDMMSG,
+                            SystemCall.SENDFILE,
+                            SystemCall.WRITE,
+                            SystemCall.WRITEV,
+                            SystemCall.CONNECT ->
+                            SocketOption.SO_SNDTIMEO;
+                    default -> SocketOption.SO_RCVTIMEO;
+                });
+    }
+
+    // Addresses of the internet
+
+    boolean hasPort() {
+        return false;
+    }
+
+    /// All addresses of the machine, and any port.
+    InetSocketAddress anywhere() {
+        return new InetSocketAddress(family == SocketName.INTERNET ? Host.ANY : Host.ANY_6, 0);
+    }
+
+    boolean isOnlyIpv6() {
+        return options.isOn(SocketOption.IPV6_V6ONLY);
+    }
+
+    /// Whether it can use an address, by the version of IP that its options and its own address leave it.
+    boolean speaks(InetSocketAddress own, InetSocketAddress other) {
+        if (!Host.ANY_6.equals(own.getAddress())) {
+            return Host.isIpv6(own.getAddress()) == Host.isIpv6(other.getAddress());
         }
-        var value = java.nio.ByteBuffer.wrap(time).order(java.nio.ByteOrder.LITTLE_ENDIAN);
-        return value.getLong() * 1_000_000_000L + value.getLong() * 1_000;
+        return Host.isIpv6(other.getAddress()) || !isOnlyIpv6();
     }
 }

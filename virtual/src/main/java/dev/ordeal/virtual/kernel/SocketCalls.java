@@ -1,7 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import dev.ordeal.virtual.kernel.Envelope.Note;
+import dev.ordeal.virtual.kernel.SocketOption.Level;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,25 +10,24 @@ import org.jspecify.annotations.Nullable;
 /// Sockets: the simulated network, and connections within a machine.
 final class SocketCalls {
     private static final int NETLINK = 16;
-    private static final int STREAM = 1;
-    private static final int DATAGRAM = 2;
-    private static final int PACKETS = 5;
+    private static final int MULTIPATH_TCP = 262;
     private static final int NONBLOCKING = 0x800;
     private static final int CLOSES_ON_EXEC = 0x80000;
 
     // Flags of sending and receiving
-    private static final int PEEK = 0x2;
+    private static final int URGENT = 0x1;
     private static final int ALL = 0x100;
-    private static final int DO_NOT_WAIT = 0x40;
+    private static final int ERRORS = 0x2000;
+    private static final int FAST_OPEN = 0x2000_0000;
     private static final int NO_SIGNAL = 0x4000;
     private static final int CUT = 0x20;
     private static final int CONTROL_CUT = 0x8;
     private static final int GIVEN_CLOSE_ON_EXEC = 0x4000_0000;
 
-    /// A message with descriptors begins with its size, and two numbers that say what it is.
-    private static final int CONTROL_HEAD = 16;
+    /// The type of a note with descriptors.
+    private static final int DESCRIPTORS = 1;
 
-    private static final long DESCRIPTORS = 1L << 32 | 1;
+    private static final int MOST_CONTROL = 1 << 16;
 
     /// The places of a message's parts: the address, its size, the pieces, their number, the flags.
     private static final int NAME_SIZE = 8;
@@ -50,13 +50,7 @@ final class SocketCalls {
     long answer(LinuxThread thread) {
         long[] a = thread.arguments;
         if (thread.call == SystemCall.SOCKET) {
-            Socket made = socket(thread.process, (int) a[0], (int) a[1] & 0xf);
-            if (made == null) {
-                // A list of interfaces comes from the kernel: those of the machine's own namespace.
-                return a[0] == NETLINK ? Calls.BY_KERNEL : LinuxError.NO_FAMILY;
-            }
-            made.nonblocking = (a[1] & NONBLOCKING) != 0;
-            return program.open(thread, made, (a[1] & CLOSES_ON_EXEC) != 0);
+            return open(thread);
         }
         if (thread.call == SystemCall.SOCKETPAIR) {
             if (a[0] != SocketName.LOCAL) {
@@ -71,26 +65,76 @@ final class SocketCalls {
         if (in == null) {
             return Calls.BY_KERNEL;
         }
+        if (in instanceof Netlink netlink) {
+            return answer(thread, netlink);
+        }
         return in instanceof Socket socket ? answer(thread, socket) : LinuxError.NOT_A_SOCKET;
     }
 
+    private long answer(LinuxThread thread, Netlink netlink) {
+        return switch (thread.call) {
+            case SystemCall.SENDTO, SystemCall.SENDMSG, SystemCall.SENDMMSG -> netlink.sends();
+            case SystemCall.RECVFROM, SystemCall.RECVMSG, SystemCall.RECVMMSG -> {
+                long flags = thread.arguments[thread.call == SystemCall.RECVMSG ? 2 : 3];
+                yield netlink.receives() == Calls.WAITS
+                        ? descriptors.waits(thread, netlink, (flags & Socket.DO_NOT_WAIT) != 0)
+                        : Calls.BY_KERNEL;
+            }
+            default -> Calls.BY_KERNEL;
+        };
+    }
+
+    private long open(LinuxThread thread) {
+        long[] a = thread.arguments;
+        int family = (int) a[0];
+        int type = (int) a[1] & 0xf;
+        int protocol = (int) a[2];
+        if (family == NETLINK) {
+            return Netlink.open(thread, (a[1] & NONBLOCKING) != 0, (a[1] & CLOSES_ON_EXEC) != 0);
+        }
+        Socket made = socket(thread.process, family, type);
+        if (made == null) {
+            program.lacks("sockets of family " + family + " and type " + type);
+            return LinuxError.NO_FAMILY;
+        }
+        // Linux, too, speaks plain TCP where several paths cannot be had.
+        int spoken = protocol == MULTIPATH_TCP ? Level.TCP : protocol;
+        if (SocketName.isInternet(family) && spoken != 0 && spoken != made.protocol()) {
+            program.lacks("sockets of protocol " + protocol);
+            return LinuxError.NO_PROTOCOL;
+        }
+        made.nonblocking = (a[1] & NONBLOCKING) != 0;
+        return program.open(thread, made, (a[1] & CLOSES_ON_EXEC) != 0);
+    }
+
     private @Nullable Socket socket(LinuxProcess owner, int family, int type) {
-        if (family == SocketName.LOCAL && (type == STREAM || type == DATAGRAM || type == PACKETS)) {
-            return new LocalSocket(owner, type);
+        if (family == SocketName.LOCAL) {
+            boolean isKnown =
+                    type == Socket.STREAM || type == Socket.DATAGRAM || type == Socket.PACKETS;
+            return isKnown ? new LocalSocket(owner, type) : null;
         }
         if (!SocketName.isInternet(family)) {
             return null;
         }
-        return type == STREAM
-                ? new TcpSocket(program, family)
-                : type == DATAGRAM ? new UdpSocket(program, family) : null;
+        return switch (type) {
+            case Socket.STREAM -> new TcpSocket(program, family);
+            case Socket.DATAGRAM -> new UdpSocket(program, family);
+            default -> null;
+        };
     }
 
     private long answer(LinuxThread thread, Socket socket) {
         long[] a = thread.arguments;
         Memory memory = thread.memory();
         return switch (thread.call) {
-            case SystemCall.BIND -> socket.bind(thread, a[1], (int) a[2]);
+            case SystemCall.BIND -> {
+                long bound = socket.bind(thread, a[1], (int) a[2]);
+                if (bound == LinuxError.NO_ADDRESS
+                        && socket.options.isOn(SocketOption.IP_FREEBIND)) {
+                    program.lacks("socket option " + SocketOption.IP_FREEBIND);
+                }
+                yield bound;
+            }
             case SystemCall.LISTEN -> socket.listen((int) a[1]);
             case SystemCall.ACCEPT, SystemCall.ACCEPT4 -> accept(thread, socket);
             case SystemCall.CONNECT -> socket.connect(thread, a[1], (int) a[2]);
@@ -109,11 +153,26 @@ final class SocketCalls {
             case SystemCall.GETSOCKOPT -> socket.option(memory, (int) a[1], (int) a[2], a[3], a[4]);
             case SystemCall.SETSOCKOPT ->
                     socket.setOption(memory, (int) a[1], (int) a[2], a[3], (int) a[4]);
-            case SystemCall.SHUTDOWN -> socket.shutdown((int) a[1]);
+            case SystemCall.SHUTDOWN -> {
+                int how = (int) a[1];
+                yield how < 0 || how > 2 ? LinuxError.INVALID : socket.shutdown(how != 1, how != 0);
+            }
             case SystemCall.SENDTO ->
-                    send(thread, socket, DescriptorCalls.piece(a), a[4], (int) a[5], (int) a[3]);
-            case SystemCall.RECVFROM ->
-                    receive(thread, socket, DescriptorCalls.piece(a), a[4], a[5], (int) a[3]);
+                    send(
+                            thread,
+                            socket,
+                            DescriptorCalls.piece(a),
+                            new Target(a[4], (int) a[5], List.of()),
+                            (int) a[3]);
+            case SystemCall.RECVFROM -> {
+                Envelope envelope = new Envelope();
+                long received =
+                        receive(thread, socket, DescriptorCalls.piece(a), (int) a[3], envelope);
+                if (received >= 0) {
+                    SocketName.put(memory, a[4], a[5], envelope.sender);
+                }
+                yield received;
+            }
             case SystemCall.SENDMSG -> sendMessage(thread, socket, a[1], (int) a[2]);
             case SystemCall.RECVMSG -> receiveMessage(thread, socket, a[1], (int) a[2]);
             case SystemCall.SENDMMSG -> sendMessages(thread, socket);
@@ -123,7 +182,7 @@ final class SocketCalls {
 
     private long accept(LinuxThread thread, Socket socket) {
         long[] a = thread.arguments;
-        if (!socket.isListening()) {
+        if (socket.refusesAccept()) {
             return LinuxError.INVALID;
         }
         Socket accepted = socket.accept();
@@ -141,21 +200,34 @@ final class SocketCalls {
 
     // Sending
 
+    /// Where a program has the address of the receiver (0: nowhere), and what it sends with the bytes.
+    private record Target(long name, int nameSize, List<Note> notes) {}
+
     private long send(
-            LinuxThread thread,
-            Socket socket,
-            List<Memory.Piece> from,
-            long name,
-            int nameSize,
-            int flags) {
+            LinuxThread thread, Socket socket, List<Memory.Piece> from, Target to, int flags) {
+        if ((flags & (URGENT | FAST_OPEN)) != 0) {
+            program.lacks((flags & URGENT) != 0 ? "MSG_OOB" : "MSG_FASTOPEN");
+            return LinuxError.NOT_SUPPORTED;
+        }
         Memory memory = thread.memory();
+        boolean doesNotWait = (flags & Socket.DO_NOT_WAIT) != 0;
+        boolean isNamed = to.name != 0 && to.nameSize != 0;
         long sent;
-        if (name != 0 && socket instanceof UdpSocket udp) {
-            sent = udp.send(memory.gather(from), SocketName.internet(memory, name));
-        } else if (name != 0 && socket instanceof LocalSocket local && local.type() != STREAM) {
-            sent = local.send(thread, memory.gather(from), name, nameSize);
+        if (socket instanceof UdpSocket udp) {
+            sent =
+                    udp.send(
+                            memory.gather(from),
+                            isNamed ? SocketName.internet(memory, to.name) : null,
+                            to.notes);
+        } else if (isNamed
+                && socket instanceof LocalSocket local
+                && local.type() == Socket.DATAGRAM) {
+            sent = local.send(thread, memory.gather(from), to.name, to.nameSize);
+            if (sent == Calls.WAITS) {
+                return descriptors.waits(thread, socket, doesNotWait);
+            }
         } else {
-            sent = descriptors.write(thread, socket, from, (flags & DO_NOT_WAIT) != 0);
+            sent = descriptors.write(thread, socket, from, doesNotWait);
         }
         // Whoever asks for no signal gets none.
         return sent == LinuxError.BROKEN_PIPE && (flags & NO_SIGNAL) != 0
@@ -165,35 +237,35 @@ final class SocketCalls {
 
     private long sendMessage(LinuxThread thread, Socket socket, long message, int flags) {
         Memory memory = thread.memory();
+        int size = controlRoom(memory, message);
+        List<Note> notes =
+                size < Note.HEAD
+                        ? List.of()
+                        : Note.all(memory.structure(memory.i64(message + CONTROL), size));
         if (socket instanceof LocalSocket local && thread.transferred == 0) {
-            local.gives(given(thread, message));
+            local.gives(given(thread.process, notes));
         }
         return send(
                 thread,
                 socket,
                 memory.pieces(memory.i64(message + PIECES), (int) memory.i64(message + COUNT)),
-                memory.i64(message),
-                memory.i32(message + NAME_SIZE),
+                new Target(memory.i64(message), memory.i32(message + NAME_SIZE), notes),
                 flags);
     }
 
+    private static int controlRoom(Memory memory, long message) {
+        return Math.clamp(memory.i64(message + CONTROL_SIZE), 0, MOST_CONTROL);
+    }
+
     /// The descriptors that a program sends with a message.
-    private static List<Parcels.Content> given(LinuxThread thread, long message) {
-        Memory memory = thread.memory();
-        int size = (int) Math.min(memory.i64(message + CONTROL_SIZE), 1 << 16);
-        if (size < CONTROL_HEAD) {
-            return List.of();
-        }
-        ByteBuffer control = memory.structure(memory.i64(message + CONTROL), size);
+    private static List<Parcels.Content> given(LinuxProcess sender, List<Note> notes) {
         List<Parcels.Content> contents = new ArrayList<>();
-        for (int at = 0; at + CONTROL_HEAD <= size; ) {
-            int end = (int) Math.min(size, at + Math.max(CONTROL_HEAD, control.getLong(at)));
-            if (control.getLong(at + 8) == DESCRIPTORS) {
-                for (int each = at + CONTROL_HEAD; each + 4 <= end; each += 4) {
-                    contents.add(content(thread.process, control.getInt(each)));
+        for (Note each : notes) {
+            if (each.is(Level.SOCKET, DESCRIPTORS)) {
+                for (ByteBuffer numbers = each.numbers(); numbers.remaining() >= 4; ) {
+                    contents.add(content(sender, numbers.getInt()));
                 }
             }
-            at = (end + 7) & ~7;
         }
         return contents;
     }
@@ -226,25 +298,25 @@ final class SocketCalls {
             LinuxThread thread,
             Socket socket,
             List<Memory.Piece> to,
-            long name,
-            long nameSize,
-            int flags) {
-        Memory memory = thread.memory();
-        boolean peeks = (flags & PEEK) != 0;
-        boolean doesNotWait = (flags & DO_NOT_WAIT) != 0;
-        long received;
-        if (socket instanceof UdpSocket udp) {
-            received = udp.receive(memory, to, peeks, name, nameSize);
-        } else if (peeks && socket instanceof TcpSocket tcp) {
-            received = tcp.peek(memory, to);
-        } else if (peeks && socket instanceof LocalSocket local) {
-            received = local.peek(memory, to);
-        } else if ((flags & ALL) != 0 && socket.type() == STREAM && !socket.nonblocking) {
-            return receiveAll(thread, socket, to);
-        } else {
-            received = socket.read(memory, to);
+            int flags,
+            Envelope envelope) {
+        if ((flags & ERRORS) != 0) {
+            return LinuxError.AGAIN; // The queue of errors is always empty.
         }
-        return received == Calls.WAITS ? descriptors.waits(thread, socket, doesNotWait) : received;
+        if ((flags & URGENT) != 0) {
+            return LinuxError.INVALID; // Nothing urgent was sent.
+        }
+        boolean waitsForAll = (flags & (ALL | Socket.PEEK | Socket.DO_NOT_WAIT)) == ALL;
+        if (waitsForAll && socket.type() == Socket.STREAM && !socket.nonblocking) {
+            return receiveAll(thread, socket, to);
+        }
+        long received = socket.receive(thread.memory(), to, flags, envelope);
+        if (received == Calls.WAITS) {
+            return descriptors.waits(thread, socket, (flags & Socket.DO_NOT_WAIT) != 0);
+        }
+        return received >= 0 && (flags & CUT) != 0
+                ? Math.max(received, envelope.packetSize)
+                : received;
     }
 
     /// Reads until the memory is full, or the connection ends.
@@ -253,7 +325,10 @@ final class SocketCalls {
         while (thread.transferred < size) {
             long received = socket.read(thread.memory(), Memory.behind(to, thread.transferred));
             if (received == Calls.WAITS) {
-                return descriptors.waits(thread, socket, false);
+                received = descriptors.waits(thread, socket, false);
+                if (received == Calls.WAITS) {
+                    return received;
+                }
             }
             if (received <= 0) {
                 return thread.transferred > 0 ? thread.transferred : received;
@@ -265,60 +340,57 @@ final class SocketCalls {
 
     private long receiveMessage(LinuxThread thread, Socket socket, long message, int flags) {
         Memory memory = thread.memory();
-        int next = socket.available();
         List<Memory.Piece> to =
                 memory.pieces(memory.i64(message + PIECES), (int) memory.i64(message + COUNT));
-        long name = memory.i64(message);
-        long received = receive(thread, socket, to, name, name == 0 ? 0 : message + 8, flags);
-        if (received >= 0) {
-            boolean cut = socket.type() != STREAM && next > Memory.size(to);
-            int control =
-                    socket instanceof LocalSocket local && (flags & PEEK) == 0
-                            ? takeGiven(thread, local.given(), message, flags)
-                            : takeGiven(thread, List.of(), message, flags);
-            memory.putInt(message + FLAGS, control | (cut ? CUT : 0));
+        Envelope envelope = new Envelope();
+        long received = receive(thread, socket, to, flags, envelope);
+        if (received < 0) {
+            return received;
         }
+        SocketName.put(memory, memory.i64(message), message + NAME_SIZE, envelope.sender);
+        List<Parcels.Content> given =
+                socket instanceof LocalSocket local && (flags & Socket.PEEK) == 0
+                        ? local.given()
+                        : List.of();
+        int cuts = envelope.packetSize > Memory.size(to) ? CUT : 0;
+        byte[] control = {};
+        if (!given.isEmpty() || !envelope.notes.isEmpty()) {
+            int room = controlRoom(memory, message);
+            int fitting = Math.clamp((room - Note.HEAD) / 4, 0, given.size());
+            if (fitting > 0) {
+                envelope.notes.add(take(thread, given.subList(0, fitting), flags));
+            }
+            given.subList(fitting, given.size()).forEach(Parcels.Content::drop);
+            control = envelope.control(room);
+            memory.put(memory.i64(message + CONTROL), control);
+            cuts |= fitting < given.size() || envelope.controlSize() > room ? CONTROL_CUT : 0;
+        }
+        memory.putLongs(message + CONTROL_SIZE, control.length);
+        memory.putInt(message + FLAGS, cuts);
         return received;
     }
 
     /// Gives a program the descriptors that came with a message.
-    ///
-    /// @return the flags that say so
-    private int takeGiven(
-            LinuxThread thread, List<Parcels.Content> contents, long message, int flags) {
-        Memory memory = thread.memory();
-        if (contents.isEmpty()) {
-            memory.putLongs(message + CONTROL_SIZE, 0);
-            return 0;
-        }
-        int room = (int) (Math.min(memory.i64(message + CONTROL_SIZE), 1 << 16) - CONTROL_HEAD) / 4;
-        int count = Math.max(0, Math.min(room, contents.size()));
+    private Note take(LinuxThread thread, List<Parcels.Content> contents, int flags) {
         boolean closes = (flags & GIVEN_CLOSE_ON_EXEC) != 0;
-        int size = CONTROL_HEAD + 4 * count;
-        ByteBuffer control = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
-        control.putLong(size).putLong(DESCRIPTORS);
-        for (Parcels.Content each : contents) {
-            if (!control.hasRemaining()) {
-                each.drop();
-            } else if (each.description() != null) {
-                control.putInt(program.open(thread, each.description(), closes));
+        int[] numbers = new int[contents.size()];
+        for (int i = 0; i < numbers.length; i++) {
+            Parcels.Content each = contents.get(i);
+            if (each.description() != null) {
+                numbers[i] = program.open(thread, each.description(), closes);
             } else {
-                control.putInt(program.openFile(thread, each.file(), closes));
+                numbers[i] = program.openFile(thread, each.file(), closes);
                 each.drop();
             }
         }
-        if (count > 0) {
-            memory.put(memory.i64(message + CONTROL), control.array());
-        }
-        memory.putLongs(message + CONTROL_SIZE, count == 0 ? 0 : (size + 7) & ~7);
-        return count < contents.size() ? CONTROL_CUT : 0;
+        return new Note(Level.SOCKET, DESCRIPTORS, SocketOptions.ints(numbers));
     }
 
     private long receiveMessages(LinuxThread thread, Socket socket) {
         long[] a = thread.arguments;
         for (int count = 0; count < (int) a[2]; count++) {
             long message = a[1] + (long) count * (MESSAGE + 8);
-            int flags = (int) a[3] | (count > 0 ? DO_NOT_WAIT : 0);
+            int flags = (int) a[3] | (count > 0 ? Socket.DO_NOT_WAIT : 0);
             long received = receiveMessage(thread, socket, message, flags);
             if (received < 0) {
                 return count > 0 ? count : received;

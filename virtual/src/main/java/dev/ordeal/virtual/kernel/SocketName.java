@@ -33,21 +33,20 @@ final class SocketName {
 
     /// An address of IPv4 or IPv6. One of IPv4 is the same in both.
     static InetSocketAddress internet(Memory memory, long at) {
-        byte[] bytes = memory.bytes(at, 8);
-        int port = ((bytes[2] & 0xff) << 8) | (bytes[3] & 0xff);
-        InetAddress address =
-                bytes[0] == INTERNET_6
-                        ? address(memory, at + 8, 16)
-                        : address(Arrays.copyOfRange(bytes, 4, 8));
-        return new InetSocketAddress(address, port);
+        return internet(memory.bytes(at, family(memory, at) == INTERNET_6 ? 24 : 8));
+    }
+
+    static InetSocketAddress internet(byte[] name) {
+        int port = ((name[2] & 0xff) << 8) | (name[3] & 0xff);
+        byte[] address =
+                name[0] == INTERNET_6
+                        ? Arrays.copyOfRange(name, 8, 24)
+                        : Arrays.copyOfRange(name, 4, 8);
+        return new InetSocketAddress(address(address), port);
     }
 
     /// An address without a port.
-    static InetAddress address(Memory memory, long at, int size) {
-        return address(memory.bytes(at, size));
-    }
-
-    private static InetAddress address(byte[] bytes) {
+    static InetAddress address(byte[] bytes) {
         try {
             return InetAddress.getByAddress(bytes);
         } catch (UnknownHostException e) {
@@ -87,20 +86,27 @@ final class SocketName {
         name.put((byte) family).put((byte) 0);
         if (address != null) {
             name.putShort((short) address.getPort());
-            byte[] bytes = address.getAddress().getAddress();
             if (isLong) {
-                name.putInt(0); // the flow
-                if (bytes.length == 4) {
-                    name.put(MAPPED);
-                }
+                name.putInt(0).put(asIpv6(address.getAddress())); // after the flow
+            } else {
+                name.put(address.getAddress().getAddress());
             }
-            name.put(bytes);
         }
         return name.array();
     }
 
+    /// The 16 bytes of an address.
+    static byte[] asIpv6(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        return bytes.length == 4 ? ByteBuffer.allocate(16).put(MAPPED).put(bytes).array() : bytes;
+    }
+
     static byte[] of(String path) {
-        byte[] text = path.getBytes(StandardCharsets.UTF_8);
+        byte[] text =
+                path.getBytes(
+                        path.startsWith("@")
+                                ? StandardCharsets.ISO_8859_1
+                                : StandardCharsets.UTF_8);
         if (path.isEmpty()) {
             return new byte[] {LOCAL, 0};
         }

@@ -1,13 +1,13 @@
 package dev.ordeal.virtual.kernel;
 
+import dev.ordeal.virtual.world.Binding;
 import dev.ordeal.virtual.world.Endpoint;
-import dev.ordeal.virtual.world.Host;
 import dev.ordeal.virtual.world.Listener;
 import dev.ordeal.virtual.world.Network;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,12 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class TcpSocket extends Socket {
     private static final int MOST_AT_ONCE = 256 << 10;
 
-    private final LinuxProgram program;
     private @Nullable InetSocketAddress bound;
-
-    /// Whether it is bound to all addresses of IPv6 and to none of IPv4. `::1` is the only one that machines have.
-    private boolean hasAllOfIpv6;
-
     private @Nullable Listener listener;
     private @Nullable Endpoint connection;
 
@@ -30,13 +25,19 @@ final class TcpSocket extends Socket {
     /// Whether the last attempt to connect failed. The socket then looks as if its connection had ended, and can connect again.
     private boolean failed;
 
+    /// Whether `SO_ERROR` has said why the connection broke.
+    private boolean toldOfBreak;
+
+    /// Whether reading waits no more. What arrives can still be read.
+    private boolean inputShut;
+
     TcpSocket(LinuxProgram program, int family) {
-        super(program, family, 1);
-        this.program = program;
+        super(program, family, STREAM);
     }
 
-    private TcpSocket(LinuxProgram program, int family, Endpoint connection) {
-        this(program, family);
+    private TcpSocket(TcpSocket listening, Endpoint connection) {
+        this(listening.program, listening.family());
+        options.inherit(listening.options);
         connected(connection);
         toldOfAnswer = true;
     }
@@ -48,6 +49,14 @@ final class TcpSocket extends Socket {
     private void connected(Endpoint to) {
         connection = to;
         to.waiters.add(this::changed);
+        follows(SocketOption.SO_KEEPALIVE);
+    }
+
+    @Override
+    void follows(SocketOption option) {
+        if (connection != null) {
+            connection.givesUpAfter(options.unansweredNanos(), options.silenceNanos());
+        }
     }
 
     // Listening
@@ -57,33 +66,38 @@ final class TcpSocket extends Socket {
         if (SocketName.family(thread.memory(), name) != family()) {
             return LinuxError.NO_FAMILY;
         }
-        return bind(SocketName.internet(thread.memory(), name));
-    }
-
-    private long bind(InetSocketAddress at) {
-        hasAllOfIpv6 = isOnlyIpv6() && at.getAddress().equals(Host.ANY_6);
+        InetSocketAddress at = SocketName.internet(thread.memory(), name);
+        if (hasPort() || !speaks(anywhere(), at)) {
+            return LinuxError.INVALID;
+        }
         try {
-            InetAddress address = hasAllOfIpv6 ? Host.LOOPBACK_6 : at.getAddress();
-            bound = net().free(program, new InetSocketAddress(address, at.getPort()), sharesPort());
+            bound = net().free(program, binding(at)).at();
             return 0;
         } catch (IOException e) {
             return LinuxError.of(e);
         }
     }
 
+    private Binding binding(InetSocketAddress at) {
+        return new Binding(at, options.isOn(SocketOption.SO_REUSEPORT), isOnlyIpv6());
+    }
+
+    @Override
+    boolean hasPort() {
+        return bound != null || connection != null;
+    }
+
     @Override
     long listen(int backlog) {
+        if (connection != null) {
+            return LinuxError.INVALID;
+        }
         if (listener != null) {
             return 0;
         }
-        if (bound == null) {
-            long any = bind(new InetSocketAddress(any(), 0));
-            if (any < 0) {
-                return any;
-            }
-        }
         try {
-            listener = net().listen(program, bound, backlog, sharesPort());
+            listener = net().listen(program, binding(bound == null ? anywhere() : bound), backlog);
+            bound = listener.local;
             listener.waiters.add(this::changed);
             return 0;
         } catch (IOException e) {
@@ -99,7 +113,7 @@ final class TcpSocket extends Socket {
     @Override
     @Nullable Socket accept() {
         Endpoint accepted = listener == null ? null : listener.accept();
-        return accepted == null ? null : new TcpSocket(program, family(), accepted);
+        return accepted == null ? null : new TcpSocket(this, accepted);
     }
 
     // Connecting
@@ -107,14 +121,24 @@ final class TcpSocket extends Socket {
     @Override
     long connect(LinuxThread thread, long name, int size) {
         boolean begins = connection == null;
+        if (listener != null) {
+            return LinuxError.CONNECTED;
+        }
+        if (begins && thread.hasWaited()) {
+            return LinuxError.RESET; // Another thread has ended the attempt.
+        }
         if (begins) {
             if (SocketName.family(thread.memory(), name) != family()) {
                 return LinuxError.NO_FAMILY;
             }
+            InetSocketAddress to = SocketName.internet(thread.memory(), name);
+            if (!speaks(bound == null ? anywhere() : bound, to)) {
+                return LinuxError.UNREACHABLE;
+            }
             toldOfAnswer = false;
             failed = false;
             try {
-                connected(net().begin(program, bound, SocketName.internet(thread.memory(), name)));
+                connected(net().begin(program, bound, to));
             } catch (IOException e) {
                 return LinuxError.of(e);
             }
@@ -122,10 +146,16 @@ final class TcpSocket extends Socket {
             return LinuxError.CONNECTED;
         }
         if (connection != null && connection.isAnswered()) {
-            return -takeError();
+            return -takeRefusal();
         }
         if (nonblocking) {
             return begins ? LinuxError.IN_PROGRESS : LinuxError.ALREADY;
+        }
+        if (thread.isLate()) {
+            return LinuxError.IN_PROGRESS;
+        }
+        if (patience(thread.call) > 0) {
+            thread.waitsUntil(program.nanos() + patience(thread.call));
         }
         wakes(thread);
         return Calls.WAITS;
@@ -133,6 +163,14 @@ final class TcpSocket extends Socket {
 
     @Override
     int takeError() {
+        if (connection == null || !connection.isBroken() || toldOfBreak) {
+            return takeRefusal();
+        }
+        toldOfBreak = true;
+        return (int) -LinuxError.of(connection.failure());
+    }
+
+    private int takeRefusal() {
         if (connection == null || !connection.isAnswered() || toldOfAnswer) {
             return 0;
         }
@@ -147,20 +185,9 @@ final class TcpSocket extends Socket {
         }
     }
 
-    private InetAddress any() {
-        return family() == SocketName.INTERNET ? Host.ANY : Host.ANY_6;
-    }
-
     @Override
     byte[] localName() {
-        if (connection != null) {
-            return SocketName.of(family(), connection.local);
-        }
-        return SocketName.of(
-                family(),
-                bound != null && hasAllOfIpv6
-                        ? new InetSocketAddress(Host.ANY_6, bound.getPort())
-                        : bound);
+        return SocketName.of(family(), connection == null ? bound : connection.local);
     }
 
     @Override
@@ -190,10 +217,7 @@ final class TcpSocket extends Socket {
         if (connection.isBroken()) {
             return ready | ERROR | HANGUP | PEER_CLOSED;
         }
-        if (connection.hasEnded()) {
-            ready |= PEER_CLOSED | (connection.isOutputShut() ? HANGUP : 0);
-        }
-        return ready;
+        return ready | readyByEnds(inputShut || connection.hasEnded(), connection.isOutputShut());
     }
 
     @Override
@@ -211,33 +235,35 @@ final class TcpSocket extends Socket {
     }
 
     @Override
-    long read(Memory memory, List<Memory.Piece> to) {
-        if (connection == null || !isOpen()) {
-            return failed ? 0 : connection == null ? LinuxError.NOT_CONNECTED : Calls.WAITS;
+    long receive(Memory memory, List<Memory.Piece> to, int flags, Envelope envelope) {
+        if (connection == null) {
+            return failed ? 0 : LinuxError.NOT_CONNECTED;
         }
-        ByteBuffer bytes = ByteBuffer.allocate(Math.min(Memory.size(to), connection.available()));
-        try {
-            if (!bytes.hasRemaining()) {
-                return connection.canRead() && Memory.size(to) > 0
-                        ? Math.max(0, connection.read(ByteBuffer.allocate(1)))
-                        : Memory.size(to) == 0 ? 0 : Calls.WAITS;
+        if (connection.isRefused()) {
+            return -takeRefusal();
+        }
+        if (!connection.isAnswered()) {
+            return Calls.WAITS;
+        }
+        int size = Math.min(Memory.size(to), connection.available());
+        if (size == 0) {
+            if (Memory.size(to) > 0 && connection.isBroken()) {
+                return LinuxError.of(connection.failure());
             }
+            return Memory.size(to) == 0 || inputShut || connection.canRead() ? 0 : Calls.WAITS;
+        }
+        if ((flags & PEEK) != 0) {
+            memory.scatter(to, connection.peek(size));
+            return size;
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(size);
+        try {
             int count = connection.read(bytes);
             memory.scatter(to, bytes.array());
-            return Math.max(0, count);
+            return count;
         } catch (IOException e) {
             return LinuxError.of(e);
         }
-    }
-
-    /// What would be read next, without taking it.
-    long peek(Memory memory, List<Memory.Piece> to) {
-        if (connection == null || connection.available() == 0) {
-            return read(memory, to);
-        }
-        byte[] bytes = connection.peek(Memory.size(to));
-        memory.scatter(to, bytes);
-        return bytes.length;
     }
 
     @Override
@@ -261,6 +287,9 @@ final class TcpSocket extends Socket {
         if (!connection.isAnswered()) {
             return Calls.WAITS;
         }
+        if (connection.isRefused()) {
+            return -takeRefusal();
+        }
         try {
             int written = connection.write(ByteBuffer.wrap(bytes));
             return written == 0 && bytes.length > 0 ? Calls.WAITS : written;
@@ -270,17 +299,70 @@ final class TcpSocket extends Socket {
     }
 
     @Override
-    long shutdown(int how) {
-        if (!isOpen() || connection == null) {
+    long shutdown(boolean input, boolean output) {
+        if (listener != null) {
+            if (input) {
+                net().unlisten(listener);
+                listener = null;
+            }
+            return 0;
+        }
+        if (connection == null || connection.isRefused()) {
             return LinuxError.NOT_CONNECTED;
         }
-        if (how != 1) {
-            connection.shutInput();
+        if (!connection.isAnswered()) {
+            connection.close(true);
+            connection = null;
+            failed = true;
+            return 0;
         }
-        if (how != 0) {
+        if (input) {
+            inputShut = true;
+            changed();
+        }
+        if (output) {
             connection.shutOutput();
         }
         return 0;
+    }
+
+    @Override
+    byte[] value(SocketOption option) {
+        return option == SocketOption.TCP_INFO ? info() : super.value(option);
+    }
+
+    /// `struct tcp_info`: the state, and the figures of a quiet network. A socket that listens tells of its backlog instead.
+    private byte[] info() {
+        ByteBuffer info = ByteBuffer.allocate(232).order(ByteOrder.LITTLE_ENDIAN);
+        info.put(0, (byte) state());
+        if (listener != null) {
+            info.putInt(24, listener.waiting()).putInt(28, listener.most());
+        } else if (isOpen()) {
+            int segment = SocketOption.TCP_MAXSEG.usual;
+            info.putInt(8, 200_000); // microseconds until bytes are sent again
+            info.putInt(16, segment).putInt(20, segment).putInt(84, segment);
+            info.putInt(60, SocketOption.IP_MTU.usual);
+            info.putInt(68, 600).putInt(72, 300); // microseconds there and back, and their spread
+            info.putInt(80, 10); // the window, in segments
+        }
+        return info.array();
+    }
+
+    /// As Linux numbers the states of TCP.
+    private int state() {
+        if (listener != null) {
+            return 10; // LISTEN
+        }
+        if (connection != null && !connection.isAnswered()) {
+            return 2; // SYN_SENT
+        }
+        if (connection == null || connection.isRefused() || connection.isBroken()) {
+            return 7; // CLOSE
+        }
+        if (connection.hasEnded()) {
+            return connection.isOutputShut() ? 7 : 8; // CLOSE_WAIT
+        }
+        return connection.isOutputShut() ? 5 : 1; // FIN_WAIT2, ESTABLISHED
     }
 
     @Override
@@ -289,7 +371,7 @@ final class TcpSocket extends Socket {
             net().unlisten(listener);
         }
         if (connection != null) {
-            connection.close(abortsAtClose());
+            connection.close(options.abortsAtClose());
         }
     }
 }

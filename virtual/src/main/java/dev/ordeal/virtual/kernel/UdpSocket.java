@@ -1,26 +1,36 @@
 package dev.ordeal.virtual.kernel;
 
+import dev.ordeal.virtual.kernel.Envelope.Note;
+import dev.ordeal.virtual.kernel.SocketOption.Level;
+import dev.ordeal.virtual.world.Binding;
 import dev.ordeal.virtual.world.Datagrams;
 import dev.ordeal.virtual.world.Host;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A UDP socket, on the simulated network.
 final class UdpSocket extends Socket {
-    private static final int INTERNET_PROTOCOL = 0;
-    private static final int JOIN = 35;
-    private static final int LEAVE = 36;
-    private static final int SHARED_ADDRESS = 2;
+    // The types of notes whose number is not that of the option that asks for them
+    private static final int IP_TOS = 1;
+    private static final int IP_TTL = 2;
+    private static final int IPV6_PKTINFO = 50;
+    private static final int IPV6_HOPLIMIT = 52;
+    private static final int IPV6_TCLASS = 67;
+
+    private static final long SECOND = 1_000_000_000L;
 
     private final Host host;
     private final Datagrams packets;
-    private boolean shared;
+    private boolean inputShut;
+    private boolean outputShut;
 
     UdpSocket(LinuxProgram program, int family) {
-        super(program, family, 2);
+        super(program, family, DATAGRAM);
         host = program.host;
         packets = program.network().datagrams(program);
         packets.waiters.add(this::changed);
@@ -28,26 +38,37 @@ final class UdpSocket extends Socket {
 
     @Override
     long bind(LinuxThread thread, long name, int size) {
-        return SocketName.family(thread.memory(), name) == family()
-                ? bind(SocketName.internet(thread.memory(), name))
-                : LinuxError.NO_FAMILY;
-    }
-
-    private long bindAnywhere() {
-        return bind(
-                new InetSocketAddress(family() == SocketName.INTERNET ? Host.ANY : Host.ANY_6, 0));
+        if (SocketName.family(thread.memory(), name) != family()) {
+            return LinuxError.NO_FAMILY;
+        }
+        InetSocketAddress at = SocketName.internet(thread.memory(), name);
+        return hasPort() || !speaks(anywhere(), at) ? LinuxError.INVALID : bind(at);
     }
 
     private long bind(InetSocketAddress at) {
-        boolean leavesIpv4 = isOnlyIpv6() && at.getAddress().equals(Host.ANY_6);
+        boolean shared =
+                options.isOn(SocketOption.SO_REUSEADDR) || options.isOn(SocketOption.SO_REUSEPORT);
         try {
-            packets.bind(
-                    leavesIpv4 ? new InetSocketAddress(Host.LOOPBACK_6, at.getPort()) : at,
-                    shared || sharesPort());
+            packets.bind(new Binding(at, shared, isOnlyIpv6()));
             return 0;
         } catch (IOException e) {
             return LinuxError.of(e);
         }
+    }
+
+    @Override
+    boolean hasPort() {
+        return packets.isBound();
+    }
+
+    /// Gives it a port if it has none.
+    ///
+    /// @return an error if it cannot send there
+    private long preparesFor(InetSocketAddress to) {
+        if (!speaks(hasPort() ? packets.local() : anywhere(), to)) {
+            return family() == SocketName.INTERNET ? LinuxError.NO_FAMILY : LinuxError.UNREACHABLE;
+        }
+        return hasPort() ? 0 : bind(anywhere());
     }
 
     @Override
@@ -56,8 +77,12 @@ final class UdpSocket extends Socket {
             packets.connect(null);
             return 0;
         }
-        packets.connect(SocketName.internet(thread.memory(), name));
-        return packets.isBound() ? 0 : bindAnywhere();
+        InetSocketAddress to = SocketName.internet(thread.memory(), name);
+        long prepared = preparesFor(to);
+        if (prepared == 0) {
+            packets.connect(to);
+        }
+        return prepared;
     }
 
     @Override
@@ -80,7 +105,26 @@ final class UdpSocket extends Socket {
 
     @Override
     int ready() {
-        return (packets.canRead() ? IN : 0) | OUT;
+        return (packets.canRead() ? IN : 0)
+                | (packets.isRefused() ? ERROR : 0)
+                | OUT
+                | readyByEnds(inputShut, outputShut);
+    }
+
+    @Override
+    int takeError() {
+        boolean refused = packets.isRefused();
+        packets.forgetRefusal();
+        return refused ? (int) -LinuxError.REFUSED : 0;
+    }
+
+    /// Linux ends the directions even of a socket that is not connected, and programs wake their readers so.
+    @Override
+    long shutdown(boolean input, boolean output) {
+        inputShut |= input;
+        outputShut |= output;
+        changed();
+        return packets.peer() == null ? LinuxError.NOT_CONNECTED : 0;
     }
 
     @Override
@@ -89,27 +133,77 @@ final class UdpSocket extends Socket {
         return next == null ? 0 : next.bytes().length;
     }
 
+    // Receiving
+
     @Override
-    long read(Memory memory, List<Memory.Piece> to) {
-        return receive(memory, to, false, 0, 0);
+    long receive(Memory memory, List<Memory.Piece> to, int flags, Envelope envelope) {
+        Datagrams.Packet packet = packets.peek();
+        if (packet == null) {
+            return packets.isRefused() ? -takeError() : noPacket(inputShut, flags);
+        }
+        memory.scatter(to, packet.bytes());
+        if ((flags & PEEK) == 0) {
+            packets.drop();
+        }
+        envelope.sender = SocketName.of(family(), packet.from());
+        envelope.packetSize = packet.bytes().length;
+        describe(packet, envelope.notes);
+        return Math.min(packet.bytes().length, Memory.size(to));
     }
 
-    /// Takes the next packet.
-    ///
-    /// @param name where the program wants the sender; 0: nowhere
-    long receive(Memory memory, List<Memory.Piece> to, boolean keeps, long name, long nameSize) {
-        try {
-            Datagrams.Packet packet = keeps ? packets.peek() : packets.receive();
-            if (packet == null) {
-                return Calls.WAITS;
+    /// Adds what the program's options ask for, in the order of Linux.
+    private void describe(Datagrams.Packet packet, List<Note> notes) {
+        long nanos = packet.wallNanos() % SECOND;
+        int seconds = (int) (packet.wallNanos() / SECOND);
+        if (options.isOn(SocketOption.SO_TIMESTAMPNS)) {
+            notes.add(
+                    note(
+                            SocketOption.SO_TIMESTAMPNS,
+                            SocketOptions.ints(seconds, 0, (int) nanos, 0)));
+        } else if (options.isOn(SocketOption.SO_TIMESTAMP)) {
+            notes.add(
+                    note(
+                            SocketOption.SO_TIMESTAMP,
+                            SocketOptions.ints(seconds, 0, (int) (nanos / 1_000), 0)));
+        }
+        InetAddress at = packet.to();
+        byte[] device = SocketOptions.ints(at.isLoopbackAddress() ? 1 : 2);
+        if (options.isOn(SocketOption.IPV6_RECVPKTINFO)) {
+            byte[] info = ByteBuffer.allocate(20).put(SocketName.asIpv6(at)).put(device).array();
+            notes.add(new Note(Level.IPV6, IPV6_PKTINFO, info));
+        }
+        byte[] hops = SocketOptions.ints(SocketOption.IP_TTL.usual);
+        if (Host.isIpv6(at)) {
+            if (options.isOn(SocketOption.IPV6_RECVHOPLIMIT)) {
+                notes.add(new Note(Level.IPV6, IPV6_HOPLIMIT, hops));
             }
-            memory.scatter(to, packet.bytes());
-            SocketName.put(memory, name, nameSize, SocketName.of(family(), packet.from()));
-            return Math.min(packet.bytes().length, Memory.size(to));
-        } catch (IOException e) {
-            return LinuxError.REFUSED;
+            if (options.isOn(SocketOption.IPV6_RECVTCLASS)) {
+                notes.add(new Note(Level.IPV6, IPV6_TCLASS, new byte[4]));
+            }
+            return;
+        }
+        if (options.isOn(SocketOption.IP_PKTINFO)) {
+            InetAddress own =
+                    host.has(at) ? at : host.address; // A group is no address to answer from.
+            ByteBuffer info = ByteBuffer.allocate(12).put(device);
+            notes.add(
+                    note(
+                            SocketOption.IP_PKTINFO,
+                            info.put(own.getAddress()).put(at.getAddress()).array()));
+        }
+        if (options.isOn(SocketOption.IP_RECVTTL)) {
+            notes.add(new Note(Level.IP, IP_TTL, hops));
+        }
+        if (options.isOn(SocketOption.IP_RECVTOS)) {
+            notes.add(new Note(Level.IP, IP_TOS, new byte[1]));
         }
     }
+
+    private static Note note(SocketOption option, byte[] data) {
+        return new Note(option.level, option.number, data);
+    }
+
+    // Sending
 
     @Override
     long write(Memory memory, List<Memory.Piece> from) {
@@ -118,19 +212,31 @@ final class UdpSocket extends Socket {
 
     @Override
     long writeBytes(byte[] bytes) {
-        InetSocketAddress to = packets.peer();
-        return to == null ? LinuxError.NO_DESTINATION : send(bytes, to);
+        return send(bytes, null, List.of());
     }
 
-    long send(byte[] bytes, InetSocketAddress to) {
-        if (!packets.isBound()) {
-            long bound = bindAnywhere();
-            if (bound < 0) {
-                return bound;
-            }
+    /// @param named null: to its peer
+    /// @param notes can choose the address from which it is sent
+    long send(byte[] bytes, @Nullable InetSocketAddress named, List<Note> notes) {
+        InetSocketAddress to = named == null ? packets.peer() : named;
+        if (to == null) {
+            return LinuxError.NO_DESTINATION;
+        }
+        if (outputShut) {
+            return Turns.BROKEN_PIPE_WITHOUT_SIGNAL;
+        }
+        long prepared = preparesFor(to);
+        if (prepared < 0) {
+            return prepared;
+        }
+        InetAddress source = source(notes);
+        boolean isChosen = !source.isAnyLocalAddress();
+        if (!host.has(source)
+                || (isChosen && Host.isIpv6(source) != Host.isIpv6(to.getAddress()))) {
+            return Host.isIpv6(source) ? LinuxError.INVALID : LinuxError.UNREACHABLE;
         }
         try {
-            packets.send(bytes, to);
+            packets.send(bytes, source, to);
             return bytes.length;
         } catch (IOException e) {
             return String.valueOf(e.getMessage()).contains("long")
@@ -139,21 +245,51 @@ final class UdpSocket extends Socket {
         }
     }
 
-    @Override
-    long setOption(Memory memory, int level, int name, long from, int size) {
-        if (level == INTERNET_PROTOCOL && (name == JOIN || name == LEAVE)) {
-            InetAddress group = SocketName.address(memory, from, 4);
-            if (name == JOIN) {
-                packets.groups.add(group);
-            } else {
-                packets.groups.remove(group);
+    private InetAddress source(List<Note> notes) {
+        InetAddress chosen = Host.ANY;
+        for (Note each : notes) {
+            if (each.is(Level.IP, SocketOption.IP_PKTINFO.number)) {
+                chosen = address(each.data(), 4, 4);
+            } else if (each.is(Level.IPV6, IPV6_PKTINFO)) {
+                chosen = address(each.data(), 0, 16);
+            } else if (each.level() == Level.UDP) {
+                program.lacks("socket option " + SocketOption.UDP_SEGMENT);
             }
-            return 0;
         }
-        if (level == 1 && name == SHARED_ADDRESS) {
-            shared = memory.i32(from) != 0;
+        return chosen.isAnyLocalAddress() ? packets.local().getAddress() : chosen;
+    }
+
+    /// Missing bytes count as zeros.
+    private static InetAddress address(byte[] bytes, int from, int size) {
+        return SocketName.address(
+                Arrays.copyOfRange(Arrays.copyOf(bytes, from + size), from, from + size));
+    }
+
+    // Groups
+
+    @Override
+    void follows(SocketOption option) {
+        switch (option) {
+            case IP_ADD_MEMBERSHIP, IPV6_ADD_MEMBERSHIP, MCAST_JOIN_GROUP, IPV6_MCAST_JOIN_GROUP ->
+                    packets.groups.add(group(option));
+            case IP_DROP_MEMBERSHIP,
+                    IPV6_DROP_MEMBERSHIP,
+                    MCAST_LEAVE_GROUP,
+                    IPV6_MCAST_LEAVE_GROUP ->
+                    packets.groups.remove(group(option));
+            case IP_MULTICAST_LOOP, IPV6_MULTICAST_LOOP ->
+                    packets.hearsItself = options.isOn(option);
+            default -> {}
         }
-        return super.setOption(memory, level, name, from, size);
+    }
+
+    private InetAddress group(SocketOption option) {
+        byte[] request = options.get(option);
+        return switch (option) {
+            case IP_ADD_MEMBERSHIP, IP_DROP_MEMBERSHIP -> address(request, 0, 4);
+            case IPV6_ADD_MEMBERSHIP, IPV6_DROP_MEMBERSHIP -> address(request, 0, 16);
+            default -> SocketName.internet(Arrays.copyOfRange(request, 8, 32)).getAddress();
+        };
     }
 
     @Override

@@ -16,8 +16,12 @@ public final class Datagrams {
     private static final int LARGEST = 65_507;
     private static final int WAITING = 1_000;
 
+    /// A packet that has arrived.
+    ///
+    /// @param to the address at which it arrived
+    /// @param wallNanos when it did, by the clock of that machine
     @SuppressWarnings("ArrayRecordComponent") // It is read once, and never compared.
-    public record Packet(byte[] bytes, InetSocketAddress from) {}
+    public record Packet(byte[] bytes, InetSocketAddress from, InetAddress to, long wallNanos) {}
 
     final Node node;
     private final Scheduler scheduler;
@@ -27,11 +31,14 @@ public final class Datagrams {
     /// The bound sockets of all machines.
     private final List<Datagrams> all;
 
-    private InetSocketAddress local = new InetSocketAddress(Host.ANY, 0);
+    private Binding binding = Binding.of(null);
     public final Waiters waiters = new Waiters();
 
     /// The multicast groups whose packets it gets.
     public final Set<InetAddress> groups = new HashSet<>();
+
+    /// Whether its own machine gets what it sends to a group.
+    public boolean hearsItself = true;
 
     private @Nullable InetSocketAddress peer;
     private final ArrayDeque<Packet> arrived = new ArrayDeque<>();
@@ -53,7 +60,7 @@ public final class Datagrams {
 
     /// Where it is bound. Port 0: nowhere yet.
     public InetSocketAddress local() {
-        return local;
+        return binding.at();
     }
 
     /// The only address from which it takes packets; null: it takes all.
@@ -69,19 +76,24 @@ public final class Datagrams {
     ///
     /// @param shared whether others may use the same port, as multicast receivers do
     public void bind(@Nullable InetSocketAddress at, boolean shared) throws BindException {
-        InetSocketAddress wanted = at;
-        if (at != null && at.getAddress().isMulticastAddress()) {
-            wanted = new InetSocketAddress(Host.ANY, at.getPort());
-        }
-        Host here = node.host;
-        local = machines.free(here, wanted, free -> !shared && isTaken(free));
-        all.add(this);
-        machines.owns(here, local.getPort());
+        bind(new Binding(Binding.of(at).at(), shared, false));
     }
 
-    private boolean isTaken(InetSocketAddress address) {
-        return all.stream()
-                .anyMatch(each -> each.isOn(node.host) && Host.overlap(each.local, address));
+    /// Takes a port, or any free one. A group stands for all addresses.
+    public void bind(Binding wanted) throws BindException {
+        InetAddress address = wanted.at().getAddress();
+        Binding own = wanted;
+        if (address != null && address.isMulticastAddress()) {
+            InetAddress any = Host.isIpv6(address) ? Host.ANY_6 : Host.ANY;
+            own = wanted.movedTo(new InetSocketAddress(any, wanted.at().getPort()));
+        }
+        binding = machines.free(node.host, own, free -> !free.shared() && isTaken(free));
+        all.add(this);
+        machines.owns(node.host, local().getPort());
+    }
+
+    private boolean isTaken(Binding wanted) {
+        return all.stream().anyMatch(each -> each.isOn(node.host) && each.binding.overlaps(wanted));
     }
 
     private boolean isOn(Host machine) {
@@ -89,10 +101,17 @@ public final class Datagrams {
     }
 
     public boolean isBound() {
-        return local.getPort() != 0;
+        return local().getPort() != 0;
     }
 
     public void send(byte[] bytes, InetSocketAddress to) throws IOException {
+        send(bytes, local().getAddress(), to);
+    }
+
+    /// Sends a packet from a chosen address.
+    ///
+    /// @param source one of the machine's addresses; `0.0.0.0` or `::` for the one that leads there
+    public void send(byte[] bytes, InetAddress source, InetSocketAddress to) throws IOException {
         if (bytes.length > LARGEST) {
             throw new IOException("Message too long");
         }
@@ -101,22 +120,25 @@ public final class Datagrams {
             throw new PortUnreachableException("Connection refused");
         }
         Host here = node.host;
-        InetAddress from =
-                local.getAddress().isAnyLocalAddress()
-                        ? here.source(to.getAddress())
-                        : local.getAddress();
-        Packet packet = new Packet(bytes, new InetSocketAddress(from, local.getPort()));
+        InetSocketAddress from =
+                new InetSocketAddress(
+                        source.isAnyLocalAddress() ? here.source(to.getAddress()) : source,
+                        local().getPort());
         boolean many = isForMany(to);
         for (Host there : many ? machines.all() : machines.targets(here, to)) {
+            if (there == here && !hearsItself && to.getAddress().isMulticastAddress()) {
+                continue;
+            }
             Link link = machines.link(here, there);
-            Message message = traffic.begin(here, local.getPort(), there, to.getPort());
+            Message message = traffic.begin(here, from.getPort(), there, to.getPort());
             if (message != null) {
                 message.add(bytes);
                 message.trouble = link.isCut() ? Message.Trouble.DROPPED : Message.Trouble.NONE;
             }
             if (!link.isCut()) {
                 // Not the node's own timer: what was sent arrives even if the sender crashes.
-                scheduler.after(null, link.latency(), () -> deliver(packet, there, to, message));
+                scheduler.after(
+                        null, link.latency(), () -> deliver(bytes, from, there, to, message));
             }
         }
     }
@@ -126,7 +148,12 @@ public final class Datagrams {
     }
 
     private void deliver(
-            Packet packet, Host there, InetSocketAddress to, @Nullable Message message) {
+            byte[] bytes,
+            InetSocketAddress from,
+            Host there,
+            InetSocketAddress to,
+            @Nullable Message message) {
+        Packet packet = new Packet(bytes, from, to.getAddress(), there.clock.wallNanos());
         boolean many = isForMany(to);
         boolean known = false;
         for (Datagrams each : List.copyOf(all)) {
@@ -148,10 +175,10 @@ public final class Datagrams {
     private boolean takes(Packet packet, InetSocketAddress to) {
         boolean wanted =
                 isForMany(to)
-                        ? local.getPort() == to.getPort()
+                        ? local().getPort() == to.getPort()
                                 && (groups.contains(to.getAddress())
                                         || to.getAddress().equals(Host.BROADCAST))
-                        : Host.overlap(local, to);
+                        : binding.overlaps(Binding.of(to));
         return wanted && (peer == null || peer.equals(packet.from));
     }
 
@@ -167,6 +194,16 @@ public final class Datagrams {
         return !arrived.isEmpty() || unreachable || closed;
     }
 
+    /// Whether a packet to its peer was refused, and nobody has heard of it yet.
+    public boolean isRefused() {
+        return unreachable;
+    }
+
+    /// Somebody has heard of it.
+    public void forgetRefusal() {
+        unreachable = false;
+    }
+
     /// The next packet, or null if none has arrived.
     public @Nullable Packet receive() throws PortUnreachableException {
         if (unreachable && arrived.isEmpty()) {
@@ -179,6 +216,11 @@ public final class Datagrams {
     /// The next packet, which stays.
     public @Nullable Packet peek() {
         return arrived.peek();
+    }
+
+    /// Forgets the next packet.
+    public void drop() {
+        arrived.poll();
     }
 
     public void close() {

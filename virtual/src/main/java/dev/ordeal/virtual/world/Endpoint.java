@@ -50,6 +50,9 @@ public final class Endpoint {
     private boolean outputShut;
     private boolean muted;
 
+    /// After how long a silence it gives up; 0: never.
+    private long silenceNanos;
+
     private boolean closed;
     private @Nullable String broken;
 
@@ -124,6 +127,11 @@ public final class Endpoint {
         return broken != null;
     }
 
+    /// Why it is broken.
+    public SocketException failure() {
+        return new SocketException(broken);
+    }
+
     public boolean isOutputShut() {
         return outputShut;
     }
@@ -176,7 +184,7 @@ public final class Endpoint {
         if (count > 0) {
             confirm(count);
         } else if (broken != null) {
-            throw new SocketException(broken);
+            throw failure();
         } else if (ended && before > 0) {
             return -1;
         }
@@ -288,6 +296,29 @@ public final class Endpoint {
     }
 
     // The end
+
+    /// Sets when it gives up on a peer behind a cut link.
+    ///
+    /// @param unansweredNanos how long what it has sent may wait (`TCP_USER_TIMEOUT`); 0: as long as usual
+    /// @param silenceNanos how long it may hear nothing while it sends nothing (`SO_KEEPALIVE`); 0: for ever
+    public void givesUpAfter(long unansweredNanos, long silenceNanos) {
+        out.patienceNanos = unansweredNanos;
+        this.silenceNanos = silenceNanos;
+    }
+
+    /// A link has been cut, perhaps the one by which the peer answers probes.
+    void losesTouch(Link cut) {
+        if (silenceNanos > 0 && peer().out.isOf(cut)) {
+            cut.afterCutOf(
+                    silenceNanos,
+                    node,
+                    () -> {
+                        if (!out.holdsSomething()) {
+                            breaks("Connection timed out");
+                        }
+                    });
+        }
+    }
 
     /// Closes it. A kernel resets a connection whose owner leaves bytes unread.
     ///

@@ -4,9 +4,10 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A machine: its name, its address, its disk and its clocks. Processes that follow each other on it share them.
+/// A machine: its name, its addresses, its disk and its clocks. Processes that follow each other on it share them.
 public final class Host {
     public static final InetAddress LOOPBACK = address(null, 127, 0, 0, 1);
     public static final InetAddress ANY = address(null, 0, 0, 0, 0);
@@ -21,6 +22,10 @@ public final class Host {
 
     public final String name;
     public final InetAddress address;
+
+    /// Its address of IPv6, which ends as the other one: `fd10::2` beside `10.0.0.2`.
+    public final InetAddress address6;
+
     public final Disk disk;
     public final MachineClock clock;
 
@@ -29,6 +34,10 @@ public final class Host {
         this.clock = clock;
         this.disk = disk;
         address = address(name, 10, 0, number >> 8, number);
+        byte[] bytes = lastOf16(number);
+        bytes[0] = (byte) 0xfd;
+        bytes[1] = 0x10;
+        address6 = named(name, bytes);
     }
 
     private static InetAddress address(@Nullable String name, int a, int b, int c, int d) {
@@ -37,6 +46,7 @@ public final class Host {
 
     private static byte[] lastOf16(int last) {
         byte[] address = new byte[16];
+        address[14] = (byte) (last >> 8);
         address[15] = (byte) last;
         return address;
     }
@@ -51,21 +61,22 @@ public final class Host {
 
     /// Whether packets to this address stay on this machine.
     public boolean has(InetAddress wanted) {
-        return wanted.isLoopbackAddress() || wanted.isAnyLocalAddress() || wanted.equals(address);
+        return wanted.isLoopbackAddress() || wanted.isAnyLocalAddress() || isAt(wanted);
     }
 
-    /// Whether sockets of one machine at both addresses would get the same packets.
-    static boolean overlap(InetSocketAddress one, InetSocketAddress other) {
-        return one.getPort() == other.getPort()
-                && (covers(one.getAddress(), other.getAddress())
-                        || covers(other.getAddress(), one.getAddress()));
+    /// Whether other machines reach it at this address.
+    boolean isAt(InetAddress wanted) {
+        return wanted.equals(address) || wanted.equals(address6);
     }
 
-    private static boolean covers(InetAddress one, InetAddress other) {
-        return one.equals(other) || (one.isAnyLocalAddress() && (isIpv6(one) || !isIpv6(other)));
+    /// Whether it has a route to an address. Of IPv6 it has only the network of the machines.
+    boolean hasRoute(InetAddress to) {
+        return !isIpv6(to)
+                || has(to)
+                || Arrays.equals(to.getAddress(), 0, 8, address6.getAddress(), 0, 8);
     }
 
-    static boolean isIpv6(InetAddress address) {
+    public static boolean isIpv6(InetAddress address) {
         return address instanceof Inet6Address;
     }
 
@@ -83,7 +94,7 @@ public final class Host {
     /// The address from which a socket of this machine sends if its program has not chosen one.
     public InetAddress source(InetAddress to) {
         if (isIpv6(to)) {
-            return LOOPBACK_6;
+            return to.isLoopbackAddress() || to.isAnyLocalAddress() ? LOOPBACK_6 : address6;
         }
         return to.isLoopbackAddress() ? LOOPBACK : address;
     }

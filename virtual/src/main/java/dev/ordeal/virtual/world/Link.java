@@ -15,6 +15,7 @@ final class Link {
     private final ArrayDeque<Held> held = new ArrayDeque<>();
     private final long usualNanos;
     private boolean cut;
+    private int cuts;
     private long extraNanos;
 
     Link(Scheduler scheduler, long seed, long usualNanos) {
@@ -24,6 +25,9 @@ final class Link {
     }
 
     void cut(boolean on) {
+        if (on && !cut) {
+            cuts++;
+        }
         cut = on;
         while (!cut && !held.isEmpty()) {
             Held first = held.poll();
@@ -34,6 +38,19 @@ final class Link {
 
     boolean isCut() {
         return cut;
+    }
+
+    /// Does something if the link stays cut for a time.
+    void afterCutOf(long nanos, Node node, Runnable task) {
+        int current = cuts;
+        scheduler.after(
+                node,
+                nanos,
+                () -> {
+                    if (cut && cuts == current) {
+                        task.run();
+                    }
+                });
     }
 
     void delay(long nanos) {
@@ -55,6 +72,9 @@ final class Link {
         private long heldSince;
         private long lastArrival;
 
+        /// How long something may wait; 0: as long as usual.
+        long patienceNanos;
+
         /// @param timeout happens when something has waited for too long
         Lane(Node from, Runnable timeout) {
             this.from = from;
@@ -63,6 +83,14 @@ final class Link {
 
         boolean isCut() {
             return cut;
+        }
+
+        boolean isOf(Link link) {
+            return link == Link.this;
+        }
+
+        boolean holdsSomething() {
+            return held > 0;
         }
 
         void carry(Node to, Runnable arrival) {
@@ -76,7 +104,7 @@ final class Link {
                 heldSince = since;
                 scheduler.after(
                         from,
-                        PATIENCE,
+                        patienceNanos == 0 ? PATIENCE : patienceNanos,
                         () -> {
                             if (held > 0 && heldSince == since) {
                                 timeout.run();

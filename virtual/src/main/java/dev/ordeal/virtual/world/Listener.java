@@ -7,21 +7,19 @@ import org.jspecify.annotations.Nullable;
 /// A port that accepts connections, and those that wait to be accepted.
 public final class Listener {
     final Node node;
+    final Binding binding;
     public final InetSocketAddress local;
     public final Waiters waiters = new Waiters();
     private final ArrayDeque<Endpoint> backlog = new ArrayDeque<>();
     private final int most;
 
-    /// Whether others that say so too can listen at the same address.
-    final boolean shared;
-
     private boolean closed;
 
-    Listener(Node node, InetSocketAddress local, int most, boolean shared) {
+    Listener(Node node, Binding binding, int most) {
         this.node = node;
-        this.local = local;
+        this.binding = binding;
+        local = binding.at();
         this.most = most <= 0 ? 50 : most;
-        this.shared = shared;
     }
 
     /// A full backlog does not answer, so that the client tries again.
@@ -37,6 +35,16 @@ public final class Listener {
     /// Whether [#accept] need not be waited for.
     public boolean canAccept() {
         return !backlog.isEmpty() || closed;
+    }
+
+    /// How many connections wait to be accepted.
+    public int waiting() {
+        return backlog.size();
+    }
+
+    /// How many may wait.
+    public int most() {
+        return most;
     }
 
     /// The next connection; null if there is none.

@@ -25,15 +25,14 @@ final class Listeners {
     }
 
     /// Whether nobody else can listen at an address.
-    ///
-    /// @param shared whether the other one would share it (`SO_REUSEPORT`)
-    boolean isTaken(Host host, InetSocketAddress address, boolean shared) {
-        return at(host, address).stream().anyMatch(each -> !shared || !each.shared);
+    boolean isTaken(Host host, Binding wanted) {
+        return at(host, wanted).stream()
+                .anyMatch(each -> !wanted.shared() || !each.binding.shared());
     }
 
     /// Who gets a connection; null if nobody does. Among those that share a port it depends on the client's port.
     @Nullable Listener of(Host host, InetSocketAddress to, int clientPort) {
-        List<Listener> found = at(host, to);
+        List<Listener> found = at(host, Binding.of(to));
         InetAddress address = to.getAddress();
         if (found.stream().anyMatch(each -> each.local.getAddress().equals(address))) {
             found.removeIf(each -> !each.local.getAddress().equals(address));
@@ -41,10 +40,10 @@ final class Listeners {
         return found.isEmpty() ? null : found.get(clientPort % found.size());
     }
 
-    private List<Listener> at(Host host, InetSocketAddress address) {
+    private List<Listener> at(Host host, Binding wanted) {
         List<Listener> found = new ArrayList<>(1);
         for (Listener each : all) {
-            if (each.node.host == host && Host.overlap(each.local, address)) {
+            if (each.node.host == host && each.binding.overlaps(wanted)) {
                 found.add(each);
             }
         }

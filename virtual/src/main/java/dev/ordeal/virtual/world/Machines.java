@@ -68,7 +68,7 @@ final class Machines {
     }
 
     @Nullable Host at(InetAddress address) {
-        return host(each -> each.address.equals(address));
+        return host(each -> each.isAt(address));
     }
 
     private @Nullable Host host(Predicate<Host> wanted) {
@@ -107,24 +107,21 @@ final class Machines {
     /// The address to bind to.
     ///
     /// @param taken whether a port is in use
-    InetSocketAddress free(
-            Host host, @Nullable InetSocketAddress wanted, Predicate<InetSocketAddress> taken)
-            throws BindException {
-        InetAddress at =
-                wanted == null || wanted.getAddress() == null ? Host.ANY : wanted.getAddress();
+    Binding free(Host host, Binding wanted, Predicate<Binding> taken) throws BindException {
+        InetAddress at = wanted.at().isUnresolved() ? Host.ANY : wanted.at().getAddress();
         if (!host.has(at)) {
             throw new BindException("Cannot assign requested address");
         }
-        int port = wanted == null ? 0 : wanted.getPort();
+        int port = wanted.at().getPort();
         if (port != 0) {
-            InetSocketAddress exact = new InetSocketAddress(at, port);
+            Binding exact = wanted.movedTo(new InetSocketAddress(at, port));
             if (taken.test(exact)) {
                 throw new BindException("Address already in use");
             }
             return exact;
         }
         while (true) {
-            InetSocketAddress next = new InetSocketAddress(at, nextPort());
+            Binding next = wanted.movedTo(new InetSocketAddress(at, nextPort()));
             if (!taken.test(next)) {
                 return next;
             }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The simulated network. Every node is a machine with a name and an address of its own, and links between machines can be cut and slowed.
+/// The simulated network. Every node is a machine with a name and addresses of its own, and links between machines can be cut and slowed.
 ///
 /// `localhost` is the node itself. A port that only one node of the cluster has ever listened on is also reached from the others at
 /// `localhost`, because many systems are tried out as processes of one machine.
@@ -63,7 +63,12 @@ public final class Network {
 
     /// Cuts or heals the direction from one node to another. A cut link holds what is sent, and delivers it when it heals.
     public void cutOne(Node from, Node to, boolean on) {
-        link(from.host, to.host).cut(on);
+        Link link = link(from.host, to.host);
+        boolean begins = on && !link.isCut();
+        link.cut(on);
+        if (begins) {
+            connections.forEach(each -> each.losesTouch(link));
+        }
     }
 
     /// Whether something sent in this direction arrives.
@@ -97,12 +102,9 @@ public final class Network {
 
     // TCP
 
-    /// The address for a socket that is to be bound to this one.
-    ///
-    /// @param shared whether others that say so too can listen there (`SO_REUSEPORT`)
-    public InetSocketAddress free(Node node, @Nullable InetSocketAddress at, boolean shared)
-            throws BindException {
-        return machines.free(node.host, at, wanted -> listeners.isTaken(node.host, wanted, shared));
+    /// Where a socket is bound that asks for this; port 0 becomes a free one.
+    public Binding free(Node node, Binding wanted) throws BindException {
+        return machines.free(node.host, wanted, each -> listeners.isTaken(node.host, each));
     }
 
     /// Accepts connections at an address, alone.
@@ -110,16 +112,14 @@ public final class Network {
     /// @param backlog how many may wait to be accepted; 0: as many as usual
     public Listener listen(Node node, @Nullable InetSocketAddress at, int backlog)
             throws BindException {
-        return listen(node, at, backlog, false);
+        return listen(node, Binding.of(at), backlog);
     }
 
-    /// Accepts connections at an address.
+    /// Accepts connections.
     ///
     /// @param backlog how many may wait to be accepted; 0: as many as usual
-    /// @param shared as for [#free]
-    public Listener listen(Node node, @Nullable InetSocketAddress at, int backlog, boolean shared)
-            throws BindException {
-        Listener listener = new Listener(node, free(node, at, shared), backlog, shared);
+    public Listener listen(Node node, Binding at, int backlog) throws BindException {
+        Listener listener = new Listener(node, free(node, at), backlog);
         listeners.add(listener);
         machines.owns(node.host, listener.local.getPort());
         return listener;
@@ -144,7 +144,7 @@ public final class Network {
                     new InetSocketAddress(
                             Host.isIpv6(to.getAddress()) ? Host.LOOPBACK_6 : Host.LOOPBACK,
                             to.getPort());
-        } else if (Host.isIpv6(to.getAddress()) && !to.getAddress().isLoopbackAddress()) {
+        } else if (!here.hasRoute(to.getAddress())) {
             throw new NoRouteToHostException("Network is unreachable");
         }
         Host there = machines.target(here, remote);

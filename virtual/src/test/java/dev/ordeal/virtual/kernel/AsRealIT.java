@@ -29,8 +29,12 @@ final class AsRealIT {
         builder.environment().putAll(SimulatedMachines.ENVIRONMENT);
         Process process = builder.start();
         process.getOutputStream().close();
+        if (!process.waitFor(60, TimeUnit.SECONDS)) { // What it prints fits into the pipe.
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+            throw new AssertionError("the real process does not end: " + command);
+        }
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
         List<String> lines = new ArrayList<>(said.lines().toList());
         lines.add("exit code " + process.exitValue());
         return lines;
@@ -63,7 +67,7 @@ final class AsRealIT {
                 "readlink /proc/self/fd/1 | cut -d: -f1; test -p /dev/stdout && echo a pipe",
                 "/nonexistent/program; echo $?; ./file; echo $?",
                 "mkfifo p; stat -c %F p; cat p & echo one > p; wait; test -p p && rm p && ls",
-                "mkfifo p; (while read x < p && [ $x != end ]; do echo $x; done) & for i in 1 2 end; do echo $i > p; sleep 0.1; done; wait",
+                "mkfifo p q; (while read x < p && [ $x != end ]; do echo $x > q; done) & for i in 1 2; do echo $i > p; cat q; done; echo end > p; wait",
                 "mkfifo p; exec 3<>p; echo lost >&3; exec 3>&-; exec 3<>p; timeout 0.2 cat p; echo $?",
                 "nproc > /dev/null; id -u; umask; ulimit -n > /dev/null; echo done"
             })
@@ -83,6 +87,12 @@ final class AsRealIT {
     void pythonPrograms(String name) throws IOException, InterruptedException {
         Path program = Path.of("src/test/python", name).toAbsolutePath();
         isTheSame(List.of("python3", program.toString()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shutdown.py", "senders.py", "options.py"})
+    void sockets(String name) throws IOException, InterruptedException {
+        pythonPrograms(name);
     }
 
     @ParameterizedTest

@@ -206,15 +206,67 @@ final class NetworkTest extends TwoMachines {
     }
 
     @Test
-    void noOtherMachineHasAnAddressOfIpv6() {
+    void aListenerForIpv6AloneLeavesIpv4ToOthers() throws IOException {
+        Listener alone = world.net.listen(two, new Binding(at("::"), false, true), 0);
+        Listener beside = listen("0.0.0.0");
+        assertThat(reaches("fd10::2", alone)).isTrue();
+        assertThat(reaches("::1", alone)).isTrue();
+        assertThat(reaches("10.0.0.2", beside)).isTrue();
+        assertThatThrownBy(() -> listen("fd10::2")).hasMessage("Address already in use");
+        assertThatThrownBy(() -> listen("fd10::1")).hasMessage("Cannot assign requested address");
+    }
+
+    @Test
+    void aCutLinkStopsIpv6Too() throws IOException {
+        Listener listener = listen("fd10::2");
+        world.net.cutOne(one, two, true);
+        client = world.net.begin(one, null, at("fd10::2"));
+        run(2 * SECOND);
+        assertThat(client.isAnswered()).isFalse();
+        world.net.cutOne(one, two, false);
+        run(4 * SECOND);
+        server = Objects.requireNonNull(listener.accept());
+        assertThat(server.remote.getAddress()).isEqualTo(InetAddress.getByName("fd10::1"));
+    }
+
+    @Test
+    void probesEndASilentConnectionOnlyIfTheCutLasts() throws IOException {
+        connect();
+        client.givesUpAfter(0, 10 * SECOND);
+        world.net.cutOne(two, one, true);
+        run(9 * SECOND);
+        world.net.cutOne(two, one, false);
+        world.net.cutOne(two, one, true);
+        run(18 * SECOND);
+        assertThat(client.isBroken()).isFalse();
+        run(20 * SECOND);
+        assertThat(read(client)).isEqualTo("Connection timed out");
+        assertThat(server.isBroken()).isFalse();
+    }
+
+    @Test
+    void aConnectionCanGiveUpSoonerOnWhatItHasSent() throws IOException {
+        connect();
+        client.givesUpAfter(5 * SECOND, 0);
+        world.net.cutOne(one, two, true);
+        at(20 * SECOND, () -> write(client, "held"));
+        run(24 * SECOND);
+        assertThat(client.isBroken()).isFalse();
+        run(26 * SECOND);
+        assertThat(read(client)).isEqualTo("Connection timed out");
+    }
+
+    @Test
+    void ipv6LeadsOnlyToTheMachines() {
         assertThatThrownBy(() -> world.net.begin(one, null, at("2001:db8::1")))
                 .hasMessage("Network is unreachable");
     }
 
     @Test
     void listenersShareAPortIfAllSaySo() throws IOException {
-        Listener first = world.net.listen(two, address(two), 0, true);
-        Listener second = world.net.listen(two, address(two), 0, true);
+        Binding shared = new Binding(address(two), true, false);
+        Listener first = world.net.listen(two, shared, 0);
+        Listener second = world.net.listen(two, shared, 0);
         assertThatThrownBy(() -> world.net.listen(two, address(two), 0))
                 .hasMessage("Address already in use");
         for (int i = 0; i < 4; i++) {

@@ -1,0 +1,74 @@
+package dev.ordeal.virtual.kernel;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/// What a program can learn beside the bytes that it receives: who sent them, how many there were, and control messages.
+final class Envelope {
+    /// A control message, such as descriptors or the address at which a packet arrived.
+    @SuppressWarnings("ArrayRecordComponent") // It is read once, and never compared.
+    record Note(int level, int type, byte[] data) {
+        /// Its size, its level and its type come before the data.
+        static final int HEAD = 16;
+
+        /// The notes that a program sends.
+        static List<Note> all(ByteBuffer control) {
+            List<Note> notes = new ArrayList<>();
+            for (int at = 0; at + HEAD <= control.limit(); ) {
+                int end = at + Math.clamp(control.getLong(at), HEAD, control.limit() - at);
+                byte[] data = new byte[end - at - HEAD];
+                control.get(at + HEAD, data);
+                notes.add(new Note(control.getInt(at + 8), control.getInt(at + 12), data));
+                at = aligned(end);
+            }
+            return notes;
+        }
+
+        boolean is(int level, int type) {
+            return this.level == level && this.type == type;
+        }
+
+        ByteBuffer numbers() {
+            return ByteBuffer.wrap(data).order(ByteOrder.LITTLE_ENDIAN);
+        }
+    }
+
+    /// Empty for TCP, and for a socket without a name.
+    byte[] sender = {};
+
+    /// The size of the packet, of which the program may have got less; 0 for a stream.
+    int packetSize;
+
+    final List<Note> notes = new ArrayList<>(0);
+
+    private static int aligned(int size) {
+        return (size + 7) & ~7;
+    }
+
+    /// The notes as a program reads them, cut off where there is no more room.
+    byte[] control(int room) {
+        ByteBuffer control = ByteBuffer.allocate(room).order(ByteOrder.LITTLE_ENDIAN);
+        for (Note each : notes) {
+            if (control.remaining() < Note.HEAD) {
+                break;
+            }
+            int size = Math.min(each.data.length, control.remaining() - Note.HEAD);
+            control.putLong(Note.HEAD + (long) size).putInt(each.level).putInt(each.type);
+            control.put(each.data, 0, size);
+            control.position(Math.min(room, aligned(control.position())));
+        }
+        return Arrays.copyOf(control.array(), control.position());
+    }
+
+    /// How much room all notes need.
+    int controlSize() {
+        int size = 0;
+        for (Note each : notes) {
+            size = aligned(size) + Note.HEAD + each.data.length;
+        }
+        return size;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.ordeal.virtual.kernel;
+
+import java.util.List;
+
+/// A socket at which a program asks the kernel about its machine's interfaces, or waits for news of them. The kernel answers, for the
+/// machine's own namespace; only the waiting happens here.
+final class Netlink extends Description {
+    private final int real;
+
+    private Netlink(int real) {
+        this.real = real;
+    }
+
+    /// Lets the kernel make one, at the lowest free descriptor.
+    static long open(LinuxThread thread, boolean nonblocking, boolean closesOnExec) {
+        LinuxProcess process = thread.process;
+        int descriptor = lowestFree(process);
+        thread.afterwards(() -> {
+            int real = Linux.copy(process.handle, descriptor);
+            if (real >= 0) {
+                Netlink made = new Netlink(real);
+                made.nonblocking = nonblocking;
+                process.descriptors.put(descriptor, made, closesOnExec);
+            }
+        });
+        return Calls.BY_KERNEL;
+    }
+
+    private static int lowestFree(LinuxProcess process) {
+        int descriptor = 0;
+        while (process.descriptors.get(descriptor) != null
+                || !Linux.target("/proc/" + process.id + "/fd/" + descriptor).isEmpty()) {
+            descriptor++;
+        }
+        return descriptor;
+    }
+
+    @Override
+    int lookalike() {
+        return real;
+    }
+
+    @Override
+    int ready() {
+        return OUT | ((Linux.readable(real, -1, 0) & 1) != 0 ? IN : 0);
+    }
+
+    /// What a call that receives is answered with.
+    long receives() {
+        return (ready() & IN) != 0 ? Calls.BY_KERNEL : Calls.WAITS;
+    }
+
+    /// What a call that sends is answered with. The kernel has replied when it ends.
+    long sends() {
+        changed();
+        return Calls.BY_KERNEL;
+    }
+
+    @Override
+    long read(Memory memory, List<Memory.Piece> to) {
+        return receives();
+    }
+
+    @Override
+    long write(Memory memory, List<Memory.Piece> from) {
+        return sends();
+    }
+
+    @Override
+    void close() {
+        Linux.close(real);
+    }
+}
