@@ -57,9 +57,20 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- The user's own version, 5.12 or newer, counts. -->
+      <!-- The user's own version, 5.10 or newer, counts. -->
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <!-- Repeatable tests use the engine and the launcher that run the user's tests. -->
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-engine</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

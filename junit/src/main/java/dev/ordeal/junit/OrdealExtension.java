@@ -46,6 +46,10 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
             ExtensionContext context) {
+        VirtualInvocation inVirtualTime = VirtualInvocation.due;
+        if (inVirtualTime != null) {
+            return Stream.of(inVirtualTime);
+        }
         Method method = context.getRequiredTestMethod();
         OrdealTest test = method.getAnnotation(OrdealTest.class);
         if (!test.model().isEmpty()) {
@@ -63,14 +67,15 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         Optional<String> wanted = context.getConfigurationParameter("ordeal.seeds");
         int count = wanted.map(Integer::valueOf).orElse(test.seeds());
         long first = test.firstSeed();
-        List<TestTemplateInvocationContext> all = new ArrayList<>();
+        List<TestTemplateInvocationContext> invocations = new ArrayList<>();
         for (Map.Entry<String, String> plan : seeds.plans().entrySet()) {
-            all.add(new Invocation(test, seeds, failures, first, plan.getKey(), plan.getValue()));
+            invocations.add(
+                    new Invocation(test, seeds, failures, first, plan.getKey(), plan.getValue()));
         }
         for (long seed : seeds.next(first, count)) {
-            all.add(new Invocation(test, seeds, failures, seed, null, null));
+            invocations.add(new Invocation(test, seeds, failures, seed, null, null));
         }
-        return all.stream();
+        return invocations.stream();
     }
 
     /// @param plan the name of a plan in the corpus; null: the seed makes the plan
@@ -240,8 +245,8 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         private void publish(ExtensionContext context) {
             try {
                 context.publishDirectory("ordeal-" + name.replace(' ', '-'), this::copyFiles);
-            } catch (JUnitException e) {
-                // Where nobody keeps files, they are in the folder that the message names.
+            } catch (JUnitException | NoSuchMethodError e) {
+                // Nobody keeps files, or JUnit is older than 5.12. The message names their folder.
             }
         }
 

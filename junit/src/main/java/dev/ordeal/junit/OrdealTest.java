@@ -23,7 +23,7 @@ public @interface OrdealTest {
     String MACHINE = "dev.ordeal.machine";
 
     /// The number of seeds: `firstSeed`, `firstSeed + 1`, …
-    int seeds() default 10;
+    int seeds() default Seeds.USUAL_COUNT;
 
     long firstSeed() default 1;
 

@@ -18,6 +18,7 @@ final class Repeatable implements InvocationInterceptor {
     private final long seed;
     private final Ordeal ordeal;
     private final boolean races;
+    private List<Path> classPath = List.of();
     private @Nullable Request request;
     private @Nullable Reply reply;
 
@@ -52,15 +53,15 @@ final class Repeatable implements InvocationInterceptor {
         invocation.skip();
         Reply replied;
         try {
-            String type = context.getRequiredTestClass().getName();
-            String folder = ordeal.folder().toAbsolutePath().toString();
-            String name = method.getExecutable().getName();
-            request = new Request(type, name, seed, folder, null, races, false);
+            Path folder = ordeal.folder().toAbsolutePath();
+            Request.Test test = Request.Test.of(context, folder.resolveSibling("temporary"));
+            request = new Request(test, seed, folder.toString(), null, races, false);
+            classPath = VirtualJvm.classPath(context);
             String debugger = VirtualJvm.FIRST.waitsFor();
             if (!debugger.isEmpty()) {
                 System.out.println(debugger);
             }
-            replied = VirtualJvm.FIRST.run(request);
+            replied = VirtualJvm.FIRST.run(classPath, request);
         } catch (NoClassDefFoundError e) {
             throw new IllegalStateException(
                     "repeatable = true needs the library dev.ordeal:ordeal-virtual among the dependencies of the tests",
@@ -114,14 +115,15 @@ final class Repeatable implements InvocationInterceptor {
         }
         Path again = ordeal.folder().resolve("again");
         Reply second =
-                VirtualJvm.SECOND.run(request.explaining().with(seed, again.toString(), null));
+                VirtualJvm.SECOND.run(
+                        classPath, request.explaining().with(seed, again.toString(), null));
         if (second.trace() == reply().trace()) {
             return story(second);
         }
         Path one = ordeal.folder().resolve("steps.txt");
         Path other = again.resolve("steps.txt");
-        VirtualJvm.FIRST.run(request.with(seed, request.folder(), one.toString()));
-        VirtualJvm.SECOND.run(request.with(seed, again.toString(), other.toString()));
+        VirtualJvm.FIRST.run(classPath, request.with(seed, request.folder(), one.toString()));
+        VirtualJvm.SECOND.run(classPath, request.with(seed, again.toString(), other.toString()));
         Optional<Steps.Difference> difference = Steps.difference(one, other);
         throw new TestAbortedException(
                 String.format(

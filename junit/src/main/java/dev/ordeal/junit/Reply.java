@@ -96,9 +96,10 @@ record Reply(
                         ? same.getConstructor().newInstance()
                         : same.getConstructor(String.class).newInstance(message);
             } catch (ReflectiveOperationException | LinkageError | ClassCastException e) {
-                return assertion
-                        ? new AssertionFailedError(message)
-                        : new IllegalStateException(type + (message == null ? "" : ": " + message));
+                if (assertion) {
+                    return new AssertionFailedError(message);
+                }
+                return new IllegalStateException(message == null ? type : type + ": " + message);
             }
         }
     }

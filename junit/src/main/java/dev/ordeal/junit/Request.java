@@ -1,25 +1,58 @@
 package dev.ordeal.junit;
 
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// A test for another JVM.
+/// A seed of a test for another JVM.
 ///
 /// @param steps the file for its steps; null if they are not needed
 /// @param races whether they are looked for
 /// @param explain whether the reply is to say how the threads interleaved
 record Request(
-        String type,
-        String method,
+        Test test,
         long seed,
         String folder,
         @Nullable String steps,
         boolean races,
         boolean explain) {
+    /// A test as JUnit knows it.
+    ///
+    /// @param id JUnit's unique one
+    /// @param temporary the folder for its [TemporaryFolders]
+    /// @param configuration of JUnit, as far as it decides how a test is run
+    record Test(String id, String temporary, Map<String, String> configuration) {
+        private static final String JUPITER = "[engine:junit-jupiter]";
+
+        /// JUnit does not list the parameters that a build has set.
+        private static final List<String> PASSED_ON =
+                List.of(
+                        "junit.jupiter.testinstance.lifecycle.default",
+                        "junit.jupiter.extensions.testinstantiation.extensioncontextscope.default");
+
+        /// The test that an invocation, such as `seed 7`, belongs to.
+        static Test of(ExtensionContext invocation, Path temporary) {
+            Map<String, String> configuration = new TreeMap<>();
+            for (String key : PASSED_ON) {
+                invocation
+                        .getConfigurationParameter(key)
+                        .ifPresent(value -> configuration.put(key, value));
+            }
+            String id = invocation.getParent().orElseThrow().getUniqueId();
+            // In a suite, the id begins with that of the suite.
+            return new Test(
+                    id.substring(id.lastIndexOf(JUPITER)), temporary.toString(), configuration);
+        }
+    }
+
     Request with(long otherSeed, String otherFolder, @Nullable String otherSteps) {
-        return new Request(type, method, otherSeed, otherFolder, otherSteps, races, explain);
+        return new Request(test, otherSeed, otherFolder, otherSteps, races, explain);
     }
 
     Request explaining() {
-        return new Request(type, method, seed, folder, steps, races, true);
+        return new Request(test, seed, folder, steps, races, true);
     }
 }

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 ///
 /// @param build where the results of tests are
 record Seeds(Class<?> owner, String method, Path build) {
+    /// How many seeds a test runs if it does not say.
+    static final int USUAL_COUNT = 10;
+
     private String test() {
         return owner.getSimpleName() + "." + method;
     }
@@ -95,13 +98,13 @@ record Seeds(Class<?> owner, String method, Path build) {
     }
 
     synchronized void ran(long seed, boolean failed) {
-        Set<Long> all = new LinkedHashSet<>(failed());
-        if (!(failed ? all.add(seed) : all.remove(seed))) {
+        Set<Long> failedSeeds = new LinkedHashSet<>(failed());
+        if (!(failed ? failedSeeds.add(seed) : failedSeeds.remove(seed))) {
             return;
         }
         try {
             Files.createDirectories(build);
-            Files.write(file(), all.stream().map(String::valueOf).toList());
+            Files.write(file(), failedSeeds.stream().map(String::valueOf).toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

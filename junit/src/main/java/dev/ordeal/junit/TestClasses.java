@@ -27,8 +27,11 @@ final class TestClasses extends URLClassLoader implements WatchedClasses {
                             "com.fasterxml.jackson.core.JsonFactory",
                             "com.fasterxml.jackson.annotation.JsonProperty",
                             "org.junit.jupiter.api.Test",
-                            "org.junit.platform.commons.JUnitException",
+                            "org.junit.jupiter.engine.JupiterTestEngine",
                             "org.junit.jupiter.params.ParameterizedTest",
+                            "org.junit.platform.commons.JUnitException",
+                            "org.junit.platform.engine.TestEngine",
+                            "org.junit.platform.launcher.Launcher",
                             "org.opentest4j.AssertionFailedError",
                             "org.assertj.core.api.Assertions",
                             "org.hamcrest.Matcher")

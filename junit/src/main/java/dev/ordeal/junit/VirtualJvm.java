@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// Another JVM that runs tests in virtual time, one after the other. It has the class path and the properties of this one, and ends with it.
 final class VirtualJvm {
@@ -43,9 +45,15 @@ final class VirtualJvm {
         return debugged == 0 || process != null ? "" : "attach a debugger to localhost:" + debugged;
     }
 
-    synchronized Reply run(Request request) {
+    /// What another JVM needs to run a test.
+    static List<Path> classPath(ExtensionContext test) {
+        return Stream.concat(ChildJvm.classPath().stream(), JUnitJars.of(test).stream())
+                .distinct()
+                .toList();
+    }
+
+    synchronized Reply run(List<Path> wanted, Request request) {
         try {
-            List<Path> wanted = ChildJvm.classPath();
             if (process != null && !wanted.equals(classPath)) {
                 process.destroyForcibly();
                 process = null;

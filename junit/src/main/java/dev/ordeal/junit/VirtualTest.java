@@ -1,10 +1,9 @@
 package dev.ordeal.junit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.platform.commons.support.HierarchyTraversalMode.BOTTOM_UP;
-import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.results.record.Folders;
 import dev.ordeal.virtual.agent.Debugger;
 import dev.ordeal.virtual.agent.Race;
 import dev.ordeal.virtual.agent.Simulation;
@@ -15,9 +14,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.lang.annotation.Annotation;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,13 +26,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.platform.commons.support.AnnotationSupport;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
-import org.junit.platform.commons.support.ReflectionSupport;
 import org.opentest4j.AssertionFailedError;
 
 /// A test method in virtual time. This is in the other JVM, whose program reads tests, a line each, and answers with a line each.
@@ -49,7 +38,6 @@ final class VirtualTest {
     /// A short test takes milliseconds, and some of its mistakes show in one schedule of thirty. So each of the usual seeds tries more.
     private static final int FURTHER_SCHEDULES = 20;
 
-    private static final int USUAL_SEEDS = 10;
     private static final int ACCESSES_OF_SHORT_TEST = 200;
     private static final int STEPS_OF_SHORT_TEST = 200;
 
@@ -99,7 +87,7 @@ final class VirtualTest {
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (String line; (line = requests.readLine()) != null; ) {
             Request request = JSON.readValue(line, Request.class);
-            String test = request.type() + "#" + request.method();
+            String test = request.test().id();
             Shared shared = warm.get(test);
             if (shared == null) {
                 // The JDK does some things once in a JVM. After this, no run is the first.
@@ -121,7 +109,7 @@ final class VirtualTest {
     private static long schedule(Request request, Shared shared)
             throws InterruptedException, IOException {
         long seed = request.seed();
-        if (seed < 1 || seed > USUAL_SEEDS || !shared.isOfShortTest()) {
+        if (seed < 1 || seed > Seeds.USUAL_COUNT || !shared.isOfShortTest()) {
             return seed;
         }
         Request unseen = request.with(seed, request.folder() + "/warm", null);
@@ -138,6 +126,7 @@ final class VirtualTest {
 
     Reply run() throws InterruptedException, IOException {
         Files.createDirectories(ordeal.folder());
+        Folders.delete(Path.of(request.test().temporary()));
         Simulation simulation = new Simulation(schedule);
         simulation.console((node, line) -> printed.add(line));
         if (request.steps() != null) {
@@ -147,13 +136,14 @@ final class VirtualTest {
         if (request.races()) {
             simulation.watchRaces(request.explain());
         }
+        VirtualInvocation.due = new VirtualInvocation(ordeal);
         try (TestClasses classes = new TestClasses(request.races())) {
             simulation.tester().loader = classes;
             Runnable main =
                     () -> {
                         Thread.currentThread().setContextClassLoader(classes);
                         try {
-                            test(classes.loadClass(request.type()));
+                            failure = LifeCycle.failureOf(request.test());
                         } catch (Throwable e) {
                             failure = e;
                         }
@@ -214,55 +204,5 @@ final class VirtualTest {
                         ? "the test did not end within a day of virtual time"
                         : "deadlock: every thread waits, and nothing will wake one";
         return why + "\n  " + String.join("\n  ", simulation.world.scheduler.waiting());
-    }
-
-    /// What JUnit does. Its launcher is not used: it must have the version of the user's engine, which only the user's build knows, and it
-    /// would run the user's other extensions and its own code in virtual time, where each of their steps changes what a seed does.
-    private void test(Class<?> type) throws NoSuchMethodException {
-        Method method =
-                AnnotationSupport.findAnnotatedMethods(type, OrdealTest.class, TOP_DOWN).stream()
-                        .filter(each -> each.getName().equals(request.method()))
-                        .findFirst()
-                        .orElseThrow(() -> new NoSuchMethodException(request.method()));
-        callAll(type, BeforeAll.class, TOP_DOWN, null);
-        try {
-            Object test = instance(type);
-            try {
-                callAll(type, BeforeEach.class, TOP_DOWN, test);
-                call(method, test);
-                ordeal.chaos.forEach(Chaos::close);
-            } finally {
-                callAll(type, AfterEach.class, BOTTOM_UP, test);
-            }
-        } finally {
-            callAll(type, AfterAll.class, BOTTOM_UP, null);
-        }
-    }
-
-    private static Object instance(Class<?> type) {
-        Class<?> outer = type.getEnclosingClass();
-        boolean inner = outer != null && !Modifier.isStatic(type.getModifiers());
-        Object[] arguments = inner ? new Object[] {instance(outer)} : new Object[0];
-        return ReflectionSupport.newInstance(type, arguments);
-    }
-
-    private void callAll(
-            Class<?> type,
-            Class<? extends Annotation> kind,
-            HierarchyTraversalMode order,
-            @Nullable Object test) {
-        AnnotationSupport.findAnnotatedMethods(type, kind, order).forEach(it -> call(it, test));
-    }
-
-    private void call(Method method, @Nullable Object test) {
-        for (Class<?> type : method.getParameterTypes()) {
-            if (type != Ordeal.class) {
-                throw new IllegalArgumentException(
-                        "a repeatable test can have an Ordeal as its parameter, and no %s: %s"
-                                .formatted(type.getSimpleName(), method));
-            }
-        }
-        Object[] arguments = Collections.nCopies(method.getParameterCount(), ordeal).toArray();
-        ReflectionSupport.invokeMethod(method, test, arguments);
     }
 }
