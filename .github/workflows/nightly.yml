@@ -79,7 +79,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: .ci/outside 5.12.2 5.14.4 6.1.3
+      - run: .ci/outside 5.10.3 5.14.4 6.1.3
 
   # The judge's engines against brute force: ten million random histories, and every register history of five operations.
   judge:
