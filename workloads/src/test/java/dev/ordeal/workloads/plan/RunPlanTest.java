@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
-import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -33,21 +32,16 @@ final class RunPlanTest {
 
     private static RunSpec spec(
             Workload workload, String faults, Duration time, long seed, int keys) {
-        return new RunSpec(
-                workload,
-                NeverStarted.NAME,
-                Faults.parse(faults),
-                time,
-                seed,
-                5,
-                10,
-                100,
-                keys,
-                Duration.ofSeconds(1),
-                ClusterKind.PROCESS,
-                null,
-                true,
-                false);
+        return new TestSpec(NeverStarted.NAME, ClusterKind.PROCESS)
+                .workload(workload)
+                .faults(faults)
+                .time(time)
+                .seed(seed)
+                .nodes(5)
+                .clients(10)
+                .rate(100)
+                .keys(keys)
+                .spec();
     }
 
     private static RunSpec all(long seed) {

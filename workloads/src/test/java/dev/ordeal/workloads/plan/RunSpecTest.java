@@ -2,30 +2,21 @@ package dev.ordeal.workloads.plan;
 
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
-import dev.ordeal.workloads.workload.Register;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class RunSpecTest {
     private static RunSpec spec(
             int nodes, int clients, double rate, int keys, Duration time, String faults) {
-        return new RunSpec(
-                new Register(),
-                NeverStarted.NAME,
-                Faults.parse(faults),
-                time,
-                1,
-                nodes,
-                clients,
-                rate,
-                keys,
-                Duration.ofSeconds(1),
-                ClusterKind.PROCESS,
-                null,
-                true,
-                false);
+        return new TestSpec(NeverStarted.NAME, ClusterKind.PROCESS)
+                .faults(faults)
+                .time(time)
+                .nodes(nodes)
+                .clients(clients)
+                .rate(rate)
+                .keys(keys)
+                .spec();
     }
 
     @Test

@@ -12,9 +12,9 @@ import dev.ordeal.nemesis.sim.VirtualTime;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.TestSpec;
 import dev.ordeal.workloads.sim.PrimaryBackup;
 import dev.ordeal.workloads.sim.Simulation;
-import dev.ordeal.workloads.workload.Register;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,21 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class InterruptTest {
     private static final long SECOND = 1_000_000_000L;
     private static final RunSpec SPEC =
-            new RunSpec(
-                    new Register(),
-                    new PrimaryBackup().name(),
-                    List.of(),
-                    Duration.ofHours(1),
-                    1,
-                    2,
-                    6,
-                    50,
-                    3,
-                    Duration.ofSeconds(1),
-                    ClusterKind.SIM,
-                    null,
-                    true,
-                    false);
+            new TestSpec(new PrimaryBackup().name(), ClusterKind.SIM)
+                    .time(Duration.ofHours(1))
+                    .nodes(2)
+                    .spec();
 
     @TempDir Path folder;
 

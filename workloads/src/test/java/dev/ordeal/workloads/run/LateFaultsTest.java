@@ -6,7 +6,6 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.cluster.Cluster;
-import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.sim.VirtualTime;
 import dev.ordeal.workloads.plan.NeverStarted;
@@ -14,9 +13,9 @@ import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.TestSpec;
 import dev.ordeal.workloads.sim.PrimaryBackup;
 import dev.ordeal.workloads.sim.Simulation;
-import dev.ordeal.workloads.workload.Register;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,22 +29,15 @@ final class LateFaultsTest {
 
     @TempDir Path folder;
 
-    static final RunSpec SPEC =
-            new RunSpec(
-                    new Register(),
-                    new PrimaryBackup().name(),
-                    Faults.parse("kill:one"),
-                    Duration.ofSeconds(3),
-                    1,
-                    2,
-                    6,
-                    50,
-                    3,
-                    Duration.ofSeconds(1),
-                    ClusterKind.SIM,
-                    null,
-                    true,
-                    false);
+    static final RunSpec SPEC = killingOne(new PrimaryBackup().name(), ClusterKind.SIM);
+
+    private static RunSpec killingOne(String system, ClusterKind cluster) {
+        return new TestSpec(system, cluster)
+                .faults("kill:one")
+                .time(Duration.ofSeconds(3))
+                .nodes(2)
+                .spec();
+    }
 
     private History run(ClusterKind kind, int... killedAtSeconds) {
         Scenario scenario = Scenario.of(SPEC, Simulation.calm(SPEC));
@@ -72,21 +64,7 @@ final class LateFaultsTest {
     }
 
     private static RunSpec onRealNodes(ClusterKind kind) {
-        return new RunSpec(
-                SPEC.workload(),
-                NeverStarted.NAME,
-                SPEC.faults(),
-                SPEC.time(),
-                SPEC.seed(),
-                SPEC.nodes(),
-                SPEC.clients(),
-                SPEC.rate(),
-                SPEC.keys(),
-                SPEC.timeout(),
-                kind,
-                null,
-                true,
-                false);
+        return killingOne(NeverStarted.NAME, kind);
     }
 
     private static NemesisEvent.LoadEnded load(History history) {

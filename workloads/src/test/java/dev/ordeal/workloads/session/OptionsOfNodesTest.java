@@ -9,14 +9,13 @@ import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.TestSpec;
 import dev.ordeal.workloads.sim.Simulation;
-import dev.ordeal.workloads.workload.Register;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -65,23 +64,13 @@ final class OptionsOfNodesTest {
     }
 
     private static String plan(Map<String, String> options) {
-        Duration second = Duration.ofSeconds(1);
         RunSpec spec =
-                new RunSpec(
-                        new Register(),
-                        "cached",
-                        List.of(),
-                        second,
-                        1,
-                        3,
-                        3,
-                        10,
-                        1,
-                        second,
-                        ClusterKind.PROCESS,
-                        null,
-                        options,
-                        false);
+                new TestSpec("cached", ClusterKind.PROCESS)
+                        .clients(3)
+                        .rate(10)
+                        .keys(1)
+                        .options(options)
+                        .spec();
         return PlanJson.write(Scenario.of(spec, Simulation.calm(spec)));
     }
 
