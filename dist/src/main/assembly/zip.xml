@@ -16,6 +16,7 @@
       <outputDirectory>/</outputDirectory>
       <includes>
         <include>LICENSE</include>
+        <include>CONTRIBUTING.md</include>
         <include>docs/**/*.md</include>
         <include>examples/**</include>
         <include>suites/**</include>
