@@ -153,6 +153,16 @@ final class LaboratoryCommandLineTest {
                 .contains("VIOLATED: 1 of ");
     }
 
+    /// Without faults, no leader is deposed.
+    @Test
+    void namesTheSearchForAPlantedBugThatDidNotShow() {
+        String line = "run register --cluster sim --bug figure-8 --time 2s --seed 1 --results ";
+        assertThat(ordeal((line + folder).split(" "))).as(out + "\n" + err).isEqualTo(2);
+        assertThat(out.toString())
+                .contains("the planted bug figure-8 did not show in this run")
+                .contains("ordeal sim register --bug figure-8 --seeds 1..1000");
+    }
+
     @Test
     void listsTheBugs() {
         assertThat(ordeal("bugs")).isZero();

@@ -51,6 +51,11 @@ public interface SimulatedSystem {
         return List.of();
     }
 
+    /// The arguments of a command that searches for one of its planted bugs with many seeds; empty if it brings no such command.
+    default List<String> searchFor(String bug, String workload) {
+        return List.of();
+    }
+
     /// Draws a tuning for one seed of a swarm.
     default Tuning drawn(RandomGenerator random) {
         return tuning();

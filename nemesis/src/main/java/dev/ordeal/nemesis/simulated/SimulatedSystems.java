@@ -28,6 +28,15 @@ public final class SimulatedSystems {
         return ALL.stream().anyMatch(system -> system.harmlessBugs().contains(bug));
     }
 
+    /// The arguments of a command that searches for this planted bug; empty if there is none.
+    public static List<String> searchFor(String bug, String workload) {
+        return ALL.stream()
+                .filter(system -> system.bugs().contains(bug))
+                .findFirst()
+                .map(system -> system.searchFor(bug, workload))
+                .orElse(List.of());
+    }
+
     /// The default tuning of the system with this name.
     public static Tuning tuning(String name) {
         return named(name).map(SimulatedSystem::tuning).orElseGet(Tuning.None::new);

@@ -95,10 +95,11 @@ public record JudgedRun(
                 || !(judgement.verdict() instanceof Verdict.Valid)) {
             return judgement;
         }
-        Object[] simulation = {"sim", facts.workload(), "--bug", facts.bug(), "--seeds", "1..1000"};
-        String sentence =
-                "the planted bug %s did not show in this run. Most show in a simulation: %s"
-                        .formatted(facts.bug(), Program.command(simulation));
+        String sentence = "the planted bug %s did not show in this run".formatted(facts.bug());
+        List<String> search = SimulatedSystems.searchFor(facts.bug(), facts.workload());
+        if (!search.isEmpty()) {
+            sentence += ". Most show in a simulation: " + Program.command(search);
+        }
         List<Finding> findings = new ArrayList<>(judgement.findings());
         findings.add(new Finding("planted bug", new Verdict.Undecided(sentence), Map.of()));
         return new Judgement(findings);

@@ -245,7 +245,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "ID",
             completionCandidates = Choices.PlantedBugs.class,
             description =
-                    "Run our own service with this planted bug in every node; ordeal bugs lists the names.")
+                    "Plant this bug in every node, if the system brings bugs, as ordeal-raft does. A wrong ID lists all of them.")
     private @Nullable String bug;
 
     @Mixin private SystemOptions systemOptions;
@@ -286,17 +286,17 @@ public final class RunCommand extends OrdealCommand {
         return record.carryOut(scenario(spec), repeat(spec), RunCommand::requireFaults);
     }
 
-    private int several(Seeds all) throws InterruptedException {
+    private int several(Seeds range) throws InterruptedException {
         WrongArgument.when(seed != null, "--seed is for one run, and --seeds for several");
-        RunSpec first = spec(all.first());
+        RunSpec first = spec(range.first());
         Optional<Integer> elsewhere = master.answerElsewhere();
         if (elsewhere.isPresent()) {
             return elsewhere.get();
         }
-        Seeds here = shard.of(all, Seeds::of);
+        Seeds ofShard = shard.of(range, Seeds::of);
         SeveralRuns runs = new SeveralRuns(record, this, keepGoing);
         Campaign machines = master.isGiven() ? master.machines() : null;
-        SeveralResults results = runs.carryOut(here, machines, first.cluster());
+        SeveralResults results = runs.carryOut(ofShard, machines, first.cluster());
         if (record.json()) {
             results.notRun().ifPresent(out()::println);
         }
@@ -305,8 +305,8 @@ public final class RunCommand extends OrdealCommand {
                         ? SeveralResults.printShard(results, record.messages())
                         : SeveralResults.print(List.of(results), record.messages());
         String command = String.join(" ", typed(LOCAL));
-        Map<String, Object> work = Map.of("command", command, "seeds", all);
-        String title = "run-%s-%s-%s".formatted(first.title(), all.first(), all.last());
+        Map<String, Object> work = Map.of("command", command, "seeds", range);
+        String title = "run-%s-%s-%s".formatted(first.title(), range.first(), range.last());
         shard.write("run", work, results, record.results(), title, record.messages());
         return worst.number();
     }
@@ -386,7 +386,9 @@ public final class RunCommand extends OrdealCommand {
         }
         Optional<SimulatedSystem> system = SimulatedSystems.named(systemName);
         Predicate<Fault> isPossible =
-                it -> system.filter(of -> SimulatedCluster.supports(of, it)).isPresent();
+                fault ->
+                        system.filter(simulated -> SimulatedCluster.supports(simulated, fault))
+                                .isPresent();
         return faults.stream().filter(isPossible).toList();
     }
 
@@ -395,7 +397,7 @@ public final class RunCommand extends OrdealCommand {
     }
 
     RunSpec spec(long chosenSeed) {
-        Workload known = Choices.workload(workload);
+        Workload chosenWorkload = Choices.workload(workload);
         WrongArgument.when(
                 mode != null && reads != null, "--reads %s is a mode: leave out --mode", reads);
         // The default way of reading is not a mode.
@@ -410,7 +412,7 @@ public final class RunCommand extends OrdealCommand {
             ClusterKind kind = cluster(systemName, tested);
             List<Fault> possible = possible(kind, systemName, Faults.parse(faults));
             return new RunSpec(
-                    known,
+                    chosenWorkload,
                     systemName,
                     Faults.parse(faults, possible::contains),
                     time,
@@ -431,14 +433,14 @@ public final class RunCommand extends OrdealCommand {
         return Program.command(typed(Set.of())) + " --seed " + spec.seed();
     }
 
-    private List<String> typed(Set<String> left) {
+    private List<String> typed(Set<String> leftOut) {
         List<String> words = new ArrayList<>(List.of("run", workload));
         for (var option : commandLine().getCommandSpec().options()) {
             String name = option.longestName();
             if (commandLine().getParseResult().hasMatchedOption(option)
                     && !OF_SEEDS.contains(name)
                     && !List.of("--json", "--help").contains(name)
-                    && !left.contains(name)) {
+                    && !leftOut.contains(name)) {
                 words.add(name);
                 words.addAll(option.arity().max() > 0 ? option.originalStringValues() : List.of());
             }

@@ -78,7 +78,7 @@ public final class ShrinkCommand extends OrdealCommand {
             names = "--seed",
             paramLabel = "N",
             description =
-                    "Instead of PLAN|RUN: shrink the run that ordeal sim makes from this seed.")
+                    "Instead of PLAN|RUN: shrink the simulated run that this seed draws in a swarm.")
     private @Nullable Long seed;
 
     @Option(
@@ -100,7 +100,7 @@ public final class ShrinkCommand extends OrdealCommand {
             paramLabel = "ID",
             completionCandidates = Choices.PlantedBugs.class,
             description =
-                    "With --seed: the planted bug in every node; ordeal bugs lists the names.")
+                    "With --seed: the planted bug in every node. A wrong ID lists all of them.")
     private @Nullable String bug;
 
     @Option(
@@ -172,10 +172,10 @@ public final class ShrinkCommand extends OrdealCommand {
         if (plan != null) {
             return Plans.given(plan);
         }
-        Workload known = Choices.workload(workload);
+        Workload chosen = Choices.workload(workload);
         new Choices.PlantedBugs().require("bug", bug);
         return WrongArgument.ifRefused(
-                () -> Draw.of(known, Objects.requireNonNull(seed), time, bug).scenario());
+                () -> Draw.of(chosen, Objects.requireNonNull(seed), time, bug).scenario());
     }
 
     private Optional<Shrunk> shrink(Scenario scenario, Trials trials, Duration usual) {

@@ -32,29 +32,31 @@ public final class LiveLine implements AutoCloseable {
         next = scheduler.after(line.intervalNanos(), this::print);
     }
 
-    static String inWords(Progress now, Optional<String> cause) {
-        boolean asked = now.ok() + now.failed() + now.unknown() > 0;
+    static String inWords(Progress progress, Optional<String> cause) {
+        boolean asked = progress.ok() + progress.failed() + progress.unknown() > 0;
         String starting = asked ? "waiting for the first answers" : "starting the nodes";
         String stage =
-                switch (now.phase()) {
+                switch (progress.phase()) {
                     case START -> cause.map("waiting for "::concat).orElse(starting);
                     case LOAD ->
-                            now.leftNanos() == 0
+                            progress.leftNanos() == 0
                                     ? "until each fault had its turn"
                                     : "%2s s left"
                                             .formatted(
-                                                    Math.ceilDiv(now.leftNanos(), 1_000_000_000L));
+                                                    Math.ceilDiv(
+                                                            progress.leftNanos(), 1_000_000_000L));
                     case HEAL -> "healing";
                     case FINAL -> "reading back";
                     case END -> "done";
                 };
         String counts =
-                "  ok %s  failed %s  unknown %s".formatted(now.ok(), now.failed(), now.unknown());
+                "  ok %s  failed %s  unknown %s"
+                        .formatted(progress.ok(), progress.failed(), progress.unknown());
         return stage
                 + counts
-                + now.leader().map("  leader "::concat).orElse("")
-                + now.fault().map(fault -> "  " + fault).orElse("")
-                + now.violation().map(LiveLine::when).orElse("");
+                + progress.leader().map("  leader "::concat).orElse("")
+                + progress.fault().map(fault -> "  " + fault).orElse("")
+                + progress.violation().map(LiveLine::when).orElse("");
     }
 
     private static String when(ViolationSeen violation) {

@@ -48,6 +48,11 @@ public final class SimulatedRaft implements SimulatedSystem {
     }
 
     @Override
+    public List<String> searchFor(String bug, String workload) {
+        return List.of("sim", workload, "--bug", bug, "--seeds", "1..1000");
+    }
+
+    @Override
     public RaftTuning tuning() {
         return RaftTuning.defaults();
     }
