@@ -52,10 +52,7 @@ class JudgeTest {
         History history =
                 Script.history(
                         """
-                        p1 write a 1      0..100  ok
-                        p2 cas   a 1 2    0..100  ok
-                        p3 read  a       10..20   ok 2
-                        p3 read  a       30..40   ok 1
+                        p1 cas   a 1 2    0..100  ok
                         p1 write b 1    110..120  ok
                         p2 write b 2    130..140  ok
                         p3 read  b      150..160  ok 1
@@ -71,7 +68,7 @@ class JudgeTest {
         assertThat(verdict.sentence()).startsWith("stale read of b").endsWith("(and 1 more key)");
         assertThat(((Verdict.Violated) verdict).evidence())
                 .extracting(Evidence::kind)
-                .containsExactly("stale read", "contradicting reads");
+                .containsExactly("stale read", "impossible answer");
     }
 
     @Test

@@ -1,9 +1,14 @@
 package dev.ordeal.checker.diagnosis;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.model.Absent;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +18,8 @@ import java.util.Set;
 record Registers(Core core) {
     private static final Set<String> READS = Set.of("read", "get");
     private static final Set<String> WRITES = Set.of("write", "put", "declare");
-    private static final int MIN_READS_OF_A_LOSS = 3;
+    private static final Comparator<Operation> BY_RETURN =
+            Comparator.comparingLong(Operation::returnedNanos);
 
     static Optional<Diagnosis> diagnose(Core core) {
         if (!core.all(it -> read(it) || write(it) || cas(it))) {
@@ -129,12 +135,18 @@ record Registers(Core core) {
         }
         Operation stale = seeing.getLast();
         Object old = found(stale).orElseThrow();
+        Set<Object> origins = withOrigins(old);
         Operation by =
                 core.where(it -> core.before(it, stale) && Core.answered(it)).stream()
-                        .filter(it -> !current(it).orElse(old).equals(old))
-                        .max(Comparator.comparingLong(Operation::returnedNanos))
+                        .filter(it -> !origins.contains(current(it).orElse(old)))
+                        .max(BY_RETURN)
                         .orElse(null);
-        if (by == null || !replaced(by, old)) {
+        if (by == null) {
+            return Optional.empty();
+        }
+        Set<Object> replaced = replacedBy(by);
+        Object origin = origins.stream().filter(replaced::contains).findFirst().orElse(null);
+        if (origin == null) {
             return Optional.empty();
         }
         String still =
@@ -142,15 +154,19 @@ record Registers(Core core) {
                         ? core.saw(stale, " still")
                         : "%s still replaced %s with %s"
                                 .formatted(core.who(stale), Core.value(old), text(left(stale)));
+        if (!origin.equals(old)) {
+            still += " (%s was made from %s)".formatted(Core.value(old), Core.value(origin));
+        }
         String after =
                 read(by)
                         ? core.saw(by, " had")
                         : old == Absent.ABSENT
                                 ? core.who(by) + " had written " + text(left(by))
                                 : core.who(by) + " had replaced it with " + text(left(by));
-        if (isGone(by, stale) || (read(stale) && !read(by) && neverSeen(by))) {
+        if (isGone(by, origins)) {
+            String later = core.gap(by, stale) + " later " + still;
             return cameBack(stale, old, core.gap(by, stale) + " after " + after)
-                    .or(() -> lostWrite(by, core.gap(by, stale) + " later " + still));
+                    .or(() -> lostWrite(by, later));
         }
         return Diagnosis.found(
                 "%s: %s, %s after %s",
@@ -160,8 +176,9 @@ record Registers(Core core) {
     /// A write without a response took effect, and once more after another one. A client or a proxy may have repeated it.
     private Optional<Diagnosis> cameBack(Operation reader, Object value, String after) {
         return core.ofTheSameObject()
-                .filter(it -> left(it).equals(Optional.of(value)))
-                .findFirst()
+                .filter(it -> left(it).equals(Optional.of(value)) && !core.before(reader, it))
+                .filter(it -> it.outcome() != Outcome.FAILED)
+                .reduce((earlier, later) -> later)
                 .filter(it -> it.outcome() == Outcome.UNKNOWN)
                 .flatMap(it ->
                         Diagnosis.found(
@@ -185,33 +202,53 @@ record Registers(Core core) {
                 core.who(by), text(left(by)), everSeen ? "read again" : "ever read", later);
     }
 
-    /// Whether a newer value was gone, and not only unknown to a node that is behind: from then on nobody found it, and the old value was found until
-    /// something else was written. One read alone does not show that; a compare-and-set that changed the old value does.
-    private boolean isGone(Operation newer, Operation stale) {
-        Optional<Object> value = current(newer);
-        Optional<Object> old = found(stale);
-        List<Operation> later =
+    /// Whether a newer value was gone, and not only unknown to a node that is behind. From the first operation that found an old value, all is as
+    /// if the object had gone back to it. One read alone does not show that; a second one does, or a compare-and-set that changed the old value.
+    private boolean isGone(Operation newer, Set<Object> old) {
+        List<Operation> finders =
                 core.ofTheSameObject()
                         .filter(it -> core.before(newer, it) && found(it).isPresent())
                         .toList();
-        if (later.stream().anyMatch(it -> found(it).equals(value) && !core.before(it, stale))) {
-            return false;
-        }
-        Optional<Operation> change =
+        List<Operation> stale =
+                finders.stream().filter(it -> old.contains(found(it).orElseThrow())).toList();
+        Operation first = Collections.min(stale, BY_RETURN);
+        List<Operation> changes =
                 core.ofTheSameObject()
-                        .filter(it -> it.index() > newer.index() && it.index() != stale.index())
                         .filter(it -> left(it).isPresent() && it.outcome() != Outcome.FAILED)
-                        .findFirst();
-        List<Operation> again =
-                later.stream()
-                        .filter(it -> found(it).equals(old))
-                        .filter(it -> change.isEmpty() || core.before(it, change.get()))
+                        .filter(it -> !core.before(it, first))
+                        .filter(it -> core.before(newer, it) || !left(it).equals(current(newer)))
                         .toList();
-        Operation last = again.isEmpty() ? stale : again.getLast();
-        return (again.size() > 1 || cas(stale))
-                && later.stream()
-                        .filter(it -> core.before(it, last) && !core.before(it, stale))
-                        .allMatch(it -> found(it).equals(old));
+        Optional<Operation> change = changes.stream().filter(Core::answered).min(BY_RETURN);
+        List<Operation> witnesses =
+                stale.stream()
+                        .filter(it -> change.isEmpty() || !core.before(change.get(), it))
+                        .toList();
+        return (witnesses.size() > 1 || witnesses.stream().anyMatch(Registers::cas))
+                && followFrom(
+                        finders.stream().filter(it -> core.before(first, it)).toList(),
+                        old,
+                        changes);
+    }
+
+    /// Whether operations found only old values and what these changes wrote, and no old value after another one.
+    private boolean followFrom(List<Operation> finders, Set<Object> old, List<Operation> changes) {
+        Map<Object, Operation> firstWriters = new HashMap<>();
+        changes.forEach(it -> firstWriters.putIfAbsent(left(it).orElseThrow(), it));
+        Operation movedOn = null;
+        for (Operation finder : finders) {
+            Object value = found(finder).orElseThrow();
+            Operation writer = firstWriters.get(value);
+            boolean written = writer != null && !core.before(finder, writer);
+            boolean stillOld =
+                    old.contains(value) && (movedOn == null || !core.before(movedOn, finder));
+            if (!written && !stillOld) {
+                return false;
+            }
+            if (!old.contains(value) && movedOn == null) {
+                movedOn = finder;
+            }
+        }
+        return true;
     }
 
     /// The value that was certainly current when an operation took effect.
@@ -220,33 +257,34 @@ record Registers(Core core) {
         return left.isPresent() ? left : found(operation);
     }
 
-    /// Whether the core shows that `old` was current before the value of `newer`.
-    private boolean replaced(Operation newer, Object old) {
-        return old == Absent.ABSENT
-                || (cas(newer) && found(newer).equals(Optional.of(old)))
-                || core.operations().stream()
-                        .filter(operation -> core.before(operation, newer))
-                        .anyMatch(operation -> current(operation).equals(Optional.of(old)));
+    /// A value, and those from which compare-and-sets made it, the latest first, as far as each was there only once.
+    private Set<Object> withOrigins(Object value) {
+        Map<Object, List<Operation>> writers =
+                core.ofTheSameObject()
+                        .filter(it -> left(it).isPresent() && it.outcome() != Outcome.FAILED)
+                        .collect(groupingBy(it -> left(it).orElseThrow()));
+        Set<Object> values = new LinkedHashSet<>(List.of(value));
+        List<Operation> makers = writers.getOrDefault(value, List.of());
+        while (makers.size() == 1 && found(makers.getFirst()).isPresent()) {
+            Object origin = found(makers.getFirst()).orElseThrow();
+            makers = writers.getOrDefault(origin, List.of());
+            if (makers.size() > (origin == Absent.ABSENT ? 0 : 1) || !values.add(origin)) {
+                break;
+            }
+        }
+        return values;
     }
 
-    /// Whether several operations read the object before it changed again, and no read of the whole history saw the written value.
-    private boolean neverSeen(Operation write) {
-        Optional<Operation> change =
-                core.ofTheSameObject()
-                        .filter(operation -> operation.index() != write.index())
-                        .filter(operation -> left(operation).isPresent())
-                        .filter(operation -> operation.outcome() != Outcome.FAILED)
-                        .filter(operation -> !core.before(operation, write))
-                        .findFirst();
-        long reads =
-                core.ofTheSameObject()
-                        .filter(operation -> core.before(write, operation))
-                        .filter(operation -> Core.seen(operation).isPresent())
-                        .filter(operation ->
-                                change.isEmpty() || operation.index() < change.get().index())
-                        .count();
-        return reads >= MIN_READS_OF_A_LOSS
-                && core.ofTheSameObject().noneMatch(it -> found(it).equals(left(write)));
+    /// The values that were certainly current before that of `newer`.
+    private Set<Object> replacedBy(Operation newer) {
+        Set<Object> values = withOrigins(current(newer).orElseThrow());
+        values.add(Absent.ABSENT);
+        found(newer).ifPresent(values::add);
+        for (Operation same : core.where(it -> current(it).equals(current(newer)))) {
+            core.where(it -> core.before(it, same))
+                    .forEach(it -> current(it).ifPresent(values::add));
+        }
+        return values;
     }
 
     private static String text(Optional<Object> value) {

@@ -82,6 +82,91 @@ class DiagnosisTest {
                 3);
     }
 
+    @Test
+    void aWriteIsLostAlsoWhileOthersReadAndWrite() {
+        says(
+                """
+                p1 write x 3     0..10  ok
+                p1 write x 5    20..30  ok
+                p2 read  x      35..45  ok 5
+                p3 read  x      40..50  ok 3
+                p1 write x 6    42..70  ok
+                p4 read  x      48..60  ok 3
+                p3 read  x      80..90  ok 6
+                """,
+                "lost write of x: process p1 wrote 5, which nobody read again: 10 ms later process p3 still read 3",
+                0,
+                1,
+                3);
+    }
+
+    @Test
+    void aWriteIsLostIfCompareAndSetsGoOnFromTheValueBeforeIt() {
+        says(
+                """
+                p1 write x 3     0..10  ok
+                p2 cas   x 3 4  15..35  ok
+                p1 write x 5    20..30  ok
+                p3 cas   x 4 6  40..50  ok
+                """,
+                "lost write of x: process p1 wrote 5, which nobody ever read: 10 ms later process p3 still replaced 4 with 6"
+                        + " (4 was made from 3)",
+                0,
+                2,
+                3);
+    }
+
+    @Test
+    void oldAndNewerValuesInTurnsAreStaleReads() {
+        says(
+                """
+                p1 write x 3     0..10  ok
+                p1 write x 5    20..30  ok
+                p2 read  x      40..45  ok 3
+                p3 read  x      41..46  ok 3
+                p1 write x 6    50..55  ok
+                p1 read  x      60..65  ok 6
+                p2 read  x      70..75  ok 3
+                """,
+                "stale read of x: process p2 still read 3, 10 ms after process p1 had replaced it with 5",
+                0,
+                1,
+                2);
+    }
+
+    @Test
+    void aReadOfWhatAnEarlierReadsValueWasMadeFromIsStale() {
+        says(
+                """
+                p1 write x 3     0..10  ok
+                p2 cas   x 3 4  15..90  ok
+                p3 read  x      20..30  ok 4
+                p4 read  x      40..50  ok 3
+                """,
+                "stale read of x: process p4 still read 3, 10 ms after process p3 had read 4",
+                2,
+                3);
+    }
+
+    @Test
+    void aValueComesBackAlsoAfterSeveralWrites() {
+        says(
+                """
+                p1 write x 3     0..    unknown
+                p2 read  x      10..15  ok 3
+                p2 write x 5    20..25  ok
+                p2 write x 6    26..30  ok
+                p3 read  x      31..32  ok 6
+                p4 read  x      40..50  ok 3
+                p5 read  x      60..70  ok 3
+                """,
+                "a value came back to x: process p4 found 3 again, 15 ms after process p2 had replaced it with 5;"
+                        + " the write of process p1 had no response, and took effect twice",
+                1,
+                2,
+                5);
+    }
+
     /// Its clients wait for their answers while others write on.
     @Test
     void aNodeThatWasCutOffAnswersOldValuesAndLosesNothing() {
