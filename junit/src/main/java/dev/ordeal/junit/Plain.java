@@ -4,7 +4,10 @@ import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.checker.history.Numbers;
 import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
+import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +25,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SequencedCollection;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
@@ -55,6 +60,8 @@ final class Plain {
                 buffer.duplicate().get(bytes);
                 yield bytes(bytes);
             }
+            // Its text has no milliseconds.
+            case Date date when date.getClass() == Date.class -> date.toInstant().toString();
             // The order of others means something, as that of a list does.
             case Set<?> set when !(set instanceof SequencedCollection) -> {
                 List<@Nullable Object> elements = list(set);
@@ -63,7 +70,7 @@ final class Plain {
             }
             case Collection<?> list -> list(list);
             case Map<?, ?> map -> {
-                Map<String, @Nullable Object> plain = new LinkedHashMap<>();
+                Map<String, @Nullable Object> plain = new TreeMap<>();
                 map.forEach((key, one) -> plain.put(String.valueOf(of(key)), of(one)));
                 yield plain;
             }
@@ -107,7 +114,8 @@ final class Plain {
         return list;
     }
 
-    /// The text of a record, which names its arrays only by their addresses.
+    /// The text of a record, from its parts unless it has one of its own: the usual one does not say what arrays and buffers hold, and
+    /// differs for equal sets.
     private static String parts(Record parts) {
         String text = parts.toString();
         Map<String, @Nullable Object> plain = new LinkedHashMap<>();
@@ -119,7 +127,9 @@ final class Plain {
                 return text(parts);
             }
         }
-        return ADDRESS.matcher(text).find()
+        // The compiler's method is final.
+        boolean usual = Modifier.isFinal(toStringOf(parts).getModifiers());
+        return usual || ADDRESS.matcher(text).find()
                 ? plain.entrySet().stream()
                         .map(part -> part.getKey() + "=" + part.getValue())
                         .collect(joining(", ", parts.getClass().getSimpleName() + "[", "]"))
@@ -129,7 +139,7 @@ final class Plain {
     private static String text(Object value) {
         String text = value.toString();
         String address = "@" + Integer.toHexString(System.identityHashCode(value));
-        if (text.contains(address) || ADDRESS.matcher(text).find() || !hasText(value.getClass())) {
+        if (text.contains(address) || ADDRESS.matcher(text).find() || !hasText(value)) {
             throw new IllegalArgumentException(
                     "%s has no text that says what it holds, only %s, so that equal values would differ: record its content, or give the class a toString"
                             .formatted(value.getClass().getName(), text));
@@ -137,9 +147,14 @@ final class Plain {
         return text;
     }
 
-    private static boolean hasText(Class<?> type) {
+    /// The text of a buffer says only how full it is.
+    private static boolean hasText(Object value) {
+        return !(value instanceof Buffer) && toStringOf(value).getDeclaringClass() != Object.class;
+    }
+
+    private static Method toStringOf(Object value) {
         try {
-            return type.getMethod("toString").getDeclaringClass() != Object.class;
+            return value.getClass().getMethod("toString");
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException(e);
         }

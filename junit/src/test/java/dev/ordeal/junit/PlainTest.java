@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
+import java.nio.IntBuffer;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,7 +39,7 @@ final class PlainTest {
 
     private static final class Opaque {}
 
-    private record Holder(Opaque held) {}
+    private record Box(Object held) {}
 
     private static void assertPlain(@Nullable Object value, @Nullable Object plain) {
         assertThat(Plain.of(value)).isEqualTo(plain);
@@ -61,6 +65,20 @@ final class PlainTest {
     }
 
     @Test
+    void whatTheTextOfAValueLeavesOutIsRecorded() {
+        assertPlain(new Box(ByteBuffer.wrap("v1".getBytes(UTF_8))), "Box[held=v1]");
+        assertPlain(Date.from(Instant.ofEpochMilli(7)), "1970-01-01T00:00:00.007Z");
+    }
+
+    @Test
+    void recordsWithEqualSetsAreEqual() {
+        // These texts have one hash code, so a set keeps them in the order in which they came.
+        assertPlain(new Box(new HashSet<>(List.of("Aa", "BB"))), "Box[held=[Aa, BB]]");
+        assertPlain(new Box(new HashSet<>(List.of("BB", "Aa"))), "Box[held=[Aa, BB]]");
+        assertPlain(new Box(new TreeMap<>(Map.of(1, 2, 3, 4)).reversed()), "Box[held={1=2, 3=4}]");
+    }
+
+    @Test
     void aNumberThatChangesLaterStaysWhatItWas() {
         AtomicInteger live = new AtomicInteger(1);
         LongAdder sum = new LongAdder();
@@ -75,7 +93,8 @@ final class PlainTest {
     static List<Object> opaque() {
         return List.of(
                 new Opaque(),
-                new Holder(new Opaque()),
+                new Box(new Opaque()),
+                IntBuffer.wrap(new int[] {1}),
                 List.of(new Opaque()),
                 new CompletableFuture<String>(),
                 List.of(1).iterator(),
