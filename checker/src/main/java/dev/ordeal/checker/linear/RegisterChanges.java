@@ -37,7 +37,7 @@ final class RegisterChanges {
         if (ops.values > MAX_VALUES) {
             return new Decision.Unfit("there are many values");
         }
-        budget.take(12L * ops.part.history().ranks());
+        budget.take(12L * ops.part.history().ranks() + 4L * ops.n);
         for (int here = 1; here < (1 << ops.values) - 1; here++) {
             Decision broken = new RegisterChanges(ops, here, budget).broken();
             if (broken != null) {
@@ -83,29 +83,37 @@ final class RegisterChanges {
     private @Nullable Decision broken() {
         int[] nextHere = next(true);
         int[] nextThere = next(false);
-        for (int first = 0; first < ops.n; first++) {
-            if (ops.kind[first] != RegisterOps.READ || !isHere(ops.from[first])) {
+        // For each read here, the most by which the changes after it exceed the operations that
+        // have begun. A sequence of reads goes on as that of its next read does.
+        int[] excess = new int[ops.n];
+        int first = -1;
+        for (int i = ops.n - 1; i >= 0; i--) {
+            boolean readsHere = ops.kind[i] == RegisterOps.READ && isHere(ops.from[i]);
+            int there = readsHere ? nextThere[ops.ret[i]] : -1;
+            if (there < 0) {
+                excess[i] = Integer.MIN_VALUE;
                 continue;
             }
-            int before = returned[ops.inv[first]];
-            int read = first;
-            for (int changed = 1; ; changed++) {
-                budget.step();
-                int there = nextThere[ops.ret[read]];
-                if (there < 0) {
-                    break;
-                }
-                int possible = began[ops.ret[there]] - before;
-                if (changed > possible) {
-                    return violated(first, there, changed, possible, nextHere, nextThere);
-                }
-                read = nextHere[ops.ret[there]];
-                if (read < 0) {
-                    break;
-                }
-            }
+            int again = nextHere[ops.ret[there]];
+            int later = again < 0 ? Integer.MIN_VALUE : excess[again];
+            excess[i] = 1 + Math.max(-began[ops.ret[there]], later);
+            first = excess[i] + returned[ops.inv[i]] > 0 ? i : first;
         }
-        return null;
+        budget.steps(ops.n);
+        return first < 0 ? null : shortestFrom(first, nextHere, nextThere);
+    }
+
+    /// The shortest sequence that sees too many changes, from a read that begins one.
+    private Decision shortestFrom(int first, int[] nextHere, int[] nextThere) {
+        int read = first;
+        for (int changed = 1; ; changed++) {
+            int there = nextThere[ops.ret[read]];
+            int possible = began[ops.ret[there]] - returned[ops.inv[first]];
+            if (changed > possible) {
+                return violated(first, there, changed, possible, nextHere, nextThere);
+            }
+            read = nextHere[ops.ret[there]];
+        }
     }
 
     /// For each rank: the read that returns first, among those that begin later and saw a value of one group; or -1.
