@@ -5,17 +5,26 @@ import dev.ordeal.checker.bounds.Exhausted;
 import java.util.Arrays;
 
 /// The visited configurations of a search, packed into arrays: level, state, open operations that are done, uncertain operations
-/// that are used, the previous configuration, and the operation between them. Configurations are numbered from 1.
+/// that are used, the previous configuration, and the operations between them. Configurations are numbered from 1.
 final class Memo {
+    private static final String TOO_MUCH = "it remembers more than fits into one array";
+
     private final int doneWords;
     private final int usedWords;
     private final int size;
     private final Budget budget;
     private int[] heads = new int[256];
     private int[] next = new int[64];
-    private long[] ways = new long[64];
     private long[] entries;
     private int count;
+
+    /// For each configuration: the previous one, and the end of its operations in `trail`.
+    private long[] ways = new long[64];
+
+    /// The operations that led to each configuration from its previous one, and last those that were placed since one was loaded.
+    private int[] trail = new int[64];
+
+    private int trailLength;
 
     Memo(int doneWords, int usedWords, Budget budget) {
         this.doneWords = doneWords;
@@ -27,7 +36,7 @@ final class Memo {
 
     /// Adds a configuration, unless it is known, or one with fewer uncertain operations.
     /// Returns its number if it was new, otherwise 0.
-    int add(int level, int state, long[] done, long[] used, int from, int by) {
+    int add(int level, int state, long[] done, long[] used, int from) {
         long head = ((long) level << 32) | state;
         long hash = head;
         for (int w = 0; w < doneWords; w++) {
@@ -51,7 +60,7 @@ final class Memo {
         System.arraycopy(done, 0, entries, entry + 1, doneWords);
         System.arraycopy(used, 0, entries, entry + 1 + doneWords, usedWords);
         next[count] = heads[bucket];
-        ways[count] = ((long) from << 32) | (by & 0xFFFF_FFFFL);
+        ways[count] = ((long) from << 32) | trailLength;
         heads[bucket] = ++count;
         return count;
     }
@@ -65,19 +74,54 @@ final class Memo {
     }
 
     void load(int configuration, long[] done, long[] used) {
+        trailLength = trailEnd(count);
         int entry = (configuration - 1) * size;
         System.arraycopy(entries, entry + 1, done, 0, doneWords);
         System.arraycopy(entries, entry + 1 + doneWords, used, 0, usedWords);
     }
 
-    /// The previous configuration, or 0.
-    int from(int configuration) {
-        return configuration == 0 ? 0 : (int) (ways[configuration - 1] >>> 32);
+    /// Notes an operation on the way to the next configuration.
+    void placed(int operation) {
+        if (trailLength == trail.length) {
+            if (trailLength > Integer.MAX_VALUE / 2) {
+                throw new Exhausted(TOO_MUCH);
+            }
+            budget.take(4L * trailLength);
+            trail = Arrays.copyOf(trail, 2 * trailLength);
+        }
+        trail[trailLength++] = operation;
     }
 
-    /// The operation after the previous configuration.
-    int by(int configuration) {
-        return (int) ways[configuration - 1];
+    /// The operations on the way to a configuration.
+    int[] orderTo(int configuration) {
+        int length = 0;
+        for (int c = configuration; c != 0; c = from(c)) {
+            length += trailEnd(c) - trailEnd(c - 1);
+        }
+        int[] order = new int[length];
+        for (int c = configuration; c != 0; c = from(c)) {
+            int own = trailEnd(c) - trailEnd(c - 1);
+            length -= own;
+            System.arraycopy(trail, trailEnd(c - 1), order, length, own);
+        }
+        return order;
+    }
+
+    /// The same, and those that were placed since it was loaded.
+    int[] orderEndingAfter(int configuration) {
+        int[] before = orderTo(configuration);
+        int since = trailLength - trailEnd(count);
+        int[] order = Arrays.copyOf(before, before.length + since);
+        System.arraycopy(trail, trailEnd(count), order, before.length, since);
+        return order;
+    }
+
+    private int from(int configuration) {
+        return (int) (ways[configuration - 1] >>> 32);
+    }
+
+    private int trailEnd(int configuration) {
+        return configuration == 0 ? 0 : (int) ways[configuration - 1];
     }
 
     private boolean isNoMore(int from, long[] used) {
@@ -92,7 +136,7 @@ final class Memo {
     private void grow() {
         long now = 8L * (entries.length + ways.length) + 4L * (next.length + heads.length);
         if (16L * entries.length > Integer.MAX_VALUE * 8L) {
-            throw new Exhausted("it remembers more than fits into one array");
+            throw new Exhausted(TOO_MUCH);
         }
         // During the copy, both arrays exist.
         budget.take(2 * now);

@@ -266,7 +266,7 @@ final class QueueElements {
                 return order(now);
             }
             if (alive
-                    && memo.add(now.enqueueLevel, now.dequeueLevel, now.placed, now.missing, 0, 0)
+                    && memo.add(now.enqueueLevel, now.dequeueLevel, now.placed, now.missing, 0)
                             != 0) {
                 now.look();
                 budget.take(bytes(now));

@@ -3,6 +3,7 @@ package dev.ordeal.checker.linear;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.model.Access;
+import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Call;
 import dev.ordeal.checker.model.EtcdStore;
 import dev.ordeal.checker.model.Model;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Open required operations have *slots*, which are reused after their return; optional operations have a permanent bit each.
 ///
-/// Six rules leave out what cannot help:
+/// Seven rules leave out what cannot help:
 ///
 /// - An operation that changes nothing is placed as soon as it fits, without alternatives.
 /// - Of equal open operations, the one with the earliest deadline is placed first.
@@ -28,7 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// - Optional writes are spared while an optional compare-and-set has the same effect.
 /// - A state is abandoned if an operation that must return soon can never fit, and states on which no remaining operation depends
 /// are merged; the [Model] says which state leads to which operation.
-/// - First comes the operation that must return now, then those that make it possible, then by deadline.
+/// - An operation waits if it has no key in common with the one that must return now, not even by way of others ([ValuesAhead#tie]).
+/// - First comes the operation that must return now, then those that make it possible, then by deadline. In a bank, the transfers that
+/// lead to an open read come first ([SumsAhead]).
 final class Search<S> {
     private static final int NEVER = Integer.MAX_VALUE;
 
@@ -115,7 +118,10 @@ final class Search<S> {
     /// Who will read and write what, if the model says that.
     private final @Nullable ValuesAhead ahead;
 
-    /// For `ahead`: the required operations that are open in the current configuration and have no place.
+    /// Which transfers lead to a read, if the model is a bank.
+    private final @Nullable SumsAhead sums;
+
+    /// For these two: the required operations that are open in the current configuration and have no place.
     private final int[] waiting;
 
     private int waitingCount;
@@ -134,12 +140,6 @@ final class Search<S> {
 
     /// The furthest return at which a configuration was abandoned.
     private int lostLevel = -1;
-
-    /// After the decision, the path is repeated in order to write it down; that takes no steps.
-    private boolean replaying;
-
-    private int[] order = new int[0];
-    private int orderLength;
 
     static Decision decide(Part part, Model<?> model, Budget budget) {
         Model<?> known = model instanceof EtcdStore store ? inHindsight(part, store) : model;
@@ -234,6 +234,7 @@ final class Search<S> {
         candidates = new int[slots + optionals];
         waiting = new int[slots];
         ahead = ValuesAhead.of(part, model, transitions, budget);
+        sums = model instanceof Bank ? new SumsAhead(transitions) : null;
         asksLate = ahead != null || transitions.kinds() > MAX_KINDS;
         deferred = new Deferred(budget);
         memo = new Memo(doneWords, usedWords, budget);
@@ -269,12 +270,11 @@ final class Search<S> {
         }
         open();
         int from = 0;
-        int by = -1;
         while (true) {
             if (settle()) {
-                return new Decision.Linearizable(part.operations(replay(from, by)));
+                return new Decision.Linearizable(part.operations(memo.orderEndingAfter(from)));
             }
-            int configuration = isLost() ? 0 : memo.add(at, state, done, used, from, by);
+            int configuration = isLost() ? 0 : memo.add(at, state, done, used, from);
             if (configuration != 0) {
                 if (at > bestLevel) {
                     bestLevel = at;
@@ -282,6 +282,7 @@ final class Search<S> {
                 }
                 push(configuration);
             }
+            int by;
             do {
                 long next = next();
                 if (next < 0) {
@@ -351,9 +352,7 @@ final class Search<S> {
         state = canonical(transitions.next(state, kind[i]));
         long[] bits = level[i] == NEVER ? used : done;
         bits[slot[i] >> 6] |= 1L << slot[i];
-        if (replaying) {
-            order[orderLength++] = i;
-        }
+        memo.placed(i);
     }
 
     /// The state, or the representative of all states on which no remaining operation depends.
@@ -405,9 +404,7 @@ final class Search<S> {
     private boolean settle() {
         boolean changed = true;
         while (changed) {
-            if (!replaying) {
-                budget.step();
-            }
+            budget.step();
             changed = false;
             while (isDone(slot[byReturn[at]])) {
                 int s = slot[byReturn[at]];
@@ -476,6 +473,9 @@ final class Search<S> {
     /// Remembers what can come next in the current configuration, the best last, and postpones uncertain operations.
     private void push(int configuration) {
         chooseRequired();
+        if (sums != null) {
+            sums.choose(state, waiting, waitingCount);
+        }
         sort(candidateCount, byReturn[at]);
         if (untriedCount + candidateCount > untried.length) {
             budget.take(8L * (untried.length + candidateCount));
@@ -495,14 +495,18 @@ final class Search<S> {
         candidateCount = 0;
         stampNow++;
         waitingCount = 0;
-        for (int s = 0; s < occupant.length && ahead != null; s++) {
+        for (int s = 0; s < occupant.length; s++) {
             if (isOpen(s)) {
                 waiting[waitingCount++] = occupant[s];
             }
         }
-        for (int s = 0; s < occupant.length; s++) {
-            if (isOpen(s) && !pure[kind[occupant[s]]]) {
-                candidate(occupant[s]);
+        if (ahead != null) {
+            ahead.tie(
+                    byReturn[at], waiting, waitingCount, optional, openedOptional, u -> !isUsed(u));
+        }
+        for (int w = 0; w < waitingCount; w++) {
+            if (!pure[kind[waiting[w]]]) {
+                candidate(waiting[w]);
             }
         }
         for (int u = 0; u < openedOptional && ahead != null; u++) {
@@ -560,6 +564,9 @@ final class Search<S> {
     }
 
     private void candidate(int i) {
+        if (ahead != null && !ahead.isTied(i)) {
+            return;
+        }
         int robbed = ahead == null ? -1 : robbed(ahead, i);
         if (robbed >= 0) {
             lostLevel = Math.max(lostLevel, level[robbed]);
@@ -619,6 +626,9 @@ final class Search<S> {
     }
 
     private long rank(int i, int due) {
+        if (sums != null) {
+            return level[i] + (sums.isChosen(kind[i]) ? 0 : 1L << 40);
+        }
         if (i == due) {
             return -1;
         }
@@ -637,31 +647,6 @@ final class Search<S> {
         return next != Transitions.NONE && transitions.next(next, kind[due]) != Transitions.NONE;
     }
 
-    /// The operations on the path to a configuration, and one more (-1: none). The search remains there.
-    private int[] replay(int configuration, int more) {
-        int[] way = new int[n];
-        int start = n;
-        if (more >= 0) {
-            way[--start] = more;
-        }
-        for (int c = configuration; memo.from(c) != 0; c = memo.from(c)) {
-            way[--start] = memo.by(c);
-        }
-        replaying = true;
-        order = new int[n];
-        at = 0;
-        state = 0;
-        Arrays.fill(done, 0);
-        Arrays.fill(used, 0);
-        open();
-        settle();
-        for (int k = start; k < n; k++) {
-            take(way[k]);
-            settle();
-        }
-        return Arrays.copyOf(order, orderLength);
-    }
-
     private Decision violated() {
         // No order gets past this return, so later returns are not needed for the proof.
         int[] proof = Arrays.copyOf(byReturn, Math.max(bestLevel, lostLevel) + 1);
@@ -673,7 +658,7 @@ final class Search<S> {
         if (best == 0) {
             return Decision.Progress.NONE;
         }
-        int[] furthest = part.operations(replay(best, -1));
+        int[] furthest = part.operations(memo.orderTo(best));
         return Furthest.progress(part, model, furthest, part.returnRank(byReturn[bestLevel]));
     }
 }

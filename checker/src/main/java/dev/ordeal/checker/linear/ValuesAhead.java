@@ -57,6 +57,17 @@ final class ValuesAhead {
 
     private final Entry[][] writes;
 
+    /// For each kind of call, the keys that it reads and writes, as bits. Several keys may share one.
+    private final long[] keysRead;
+
+    private final long[] keysWritten;
+
+    /// The same for all operations that are [tied][#tie].
+    private long tiedRead;
+
+    private long tiedWritten;
+    private int due;
+
     private final Part part;
     private final Budget budget;
     private final Transitions<?> transitions;
@@ -68,6 +79,8 @@ final class ValuesAhead {
         this.transitions = transitions;
         reads = new Entry[transitions.kinds()][];
         writes = new Entry[transitions.kinds()][];
+        keysRead = new long[transitions.kinds()];
+        keysWritten = new long[transitions.kinds()];
     }
 
     /// Null if the calls of this model have no footprints.
@@ -105,6 +118,16 @@ final class ValuesAhead {
     private void add(int kind, Footprint footprint) {
         reads[kind] = entries(footprint.reads());
         writes[kind] = entries(footprint.writes());
+        keysRead[kind] = bits(reads[kind]);
+        keysWritten[kind] = bits(writes[kind]);
+    }
+
+    private static long bits(Entry[] entries) {
+        long bits = 0;
+        for (Entry entry : entries) {
+            bits |= 1L << entry.key.hashCode();
+        }
+        return bits;
     }
 
     private Entry[] entries(Map<Object, Object> values) {
@@ -131,6 +154,52 @@ final class ValuesAhead {
         int[] all = count == places.length ? Arrays.copyOf(places, 2 * count + 2) : places;
         all[count] = place;
         return all;
+    }
+
+    /// Finds the open operations that are tied to the one that must return now: one writes a key that the other reads or writes, or both are
+    /// tied to a third. The others have the same effect and the same response after these as before them, so they can wait.
+    ///
+    /// @param open the operations that must happen and are open, without those that have their place
+    /// @param unused whether the uncertain operation at an index of `uncertain` has no place yet
+    void tie(
+            int returning,
+            int[] open,
+            int openCount,
+            int[] uncertain,
+            int uncertainCount,
+            IntPredicate unused) {
+        due = returning;
+        tiedRead = 0;
+        tiedWritten = 0;
+        boolean grown = true;
+        while (grown) {
+            grown = false;
+            for (int o = 0; o < openCount; o++) {
+                grown |= addsKeys(open[o]);
+            }
+            for (int u = 0; u < uncertainCount; u++) {
+                grown |= unused.test(u) && addsKeys(uncertain[u]);
+            }
+        }
+    }
+
+    private boolean addsKeys(int i) {
+        int kind = transitions.kind(i);
+        long more = (keysRead[kind] & ~tiedRead) | (keysWritten[kind] & ~tiedWritten);
+        if (more == 0 || !isTied(i)) {
+            return false;
+        }
+        tiedRead |= keysRead[kind];
+        tiedWritten |= keysWritten[kind];
+        return true;
+    }
+
+    /// As the last call of [#tie] found.
+    boolean isTied(int i) {
+        int kind = transitions.kind(i);
+        return i == due
+                || (keysWritten[kind] & (tiedRead | tiedWritten)) != 0
+                || (keysRead[kind] & tiedWritten) != 0;
     }
 
     /// Whether an operation writes what another one reads.

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Accounts with transfers between them: `transfer` with `{"from": a, "to": b, "amount": n}`, `read` of all accounts and balances
 /// as a map, and `write` of some balances. No transfer makes a balance negative. If the initial balances are unknown, the first
@@ -25,6 +26,11 @@ public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.
         @Override
         public long ownBytes() {
             return shared().ownBytes();
+        }
+
+        /// See [Bank#checksum].
+        public long checksum() {
+            return weighted(amounts);
         }
 
         private SharedMap<String, Long> shared() {
@@ -73,6 +79,30 @@ public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.
     @Override
     public boolean readOnlyFrom(Accounts state, Call call) {
         return state.known && call.f().equals("read");
+    }
+
+    /// A sum of balances with a weight for each account: of those that a read saw, or by how much a transfer changes it. Otherwise 0.
+    public static long checksum(Call call) {
+        if (call.f().equals("read")) {
+            return call.answer() instanceof Map<?, ?> seen ? weighted(seen) : 0;
+        }
+        return call.argument() instanceof Map<?, ?> order
+                        && order.get("amount") instanceof Long amount
+                ? amount * (weight(order.get("to")) - weight(order.get("from")))
+                : 0;
+    }
+
+    private static long weighted(Map<?, ?> balances) {
+        long sum = 0;
+        for (Map.Entry<?, ?> entry : balances.entrySet()) {
+            sum += entry.getValue() instanceof Long balance ? balance * weight(entry.getKey()) : 0;
+        }
+        return sum;
+    }
+
+    private static long weight(@Nullable Object account) {
+        long mixed = (String.valueOf(account).hashCode() + 1L) * 0x9E3779B97F4A7C15L;
+        return (mixed ^ (mixed >>> 29)) * 0xBF58476D1CE4E5B9L;
     }
 
     private static Optional<Accounts> read(Accounts state, Map<String, Long> seen) {

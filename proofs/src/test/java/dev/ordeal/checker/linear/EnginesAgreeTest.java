@@ -58,7 +58,7 @@ class EnginesAgreeTest {
                             RandomHistories.appendList(0),
                             RandomHistories.appendList(2)),
                     of("declared-list", RandomHistories.declaredList()),
-                    of("multi-register", RandomHistories.registers()),
+                    of("multi-register", RandomHistories.registers(), RandomHistories.copies()),
                     of("mutex", RandomHistories.mutex()),
                     of("lock", RandomHistories.lock(true), RandomHistories.lock(false)),
                     of("counter", RandomHistories.counter(true), RandomHistories.counter(false)),

@@ -487,13 +487,7 @@ final class RandomHistories {
                 case 0 -> new Ask("write", Map.of(key, value));
                 case 1 -> new Ask("write", Map.of("x", value, "y", value));
                 case 2 -> new Ask("read", null, state -> both((Map<?, ?>) state));
-                case 3 ->
-                        new Ask(
-                                "read",
-                                null,
-                                state ->
-                                        Collections.singletonMap(
-                                                key, known((Map<?, ?>) state, key)));
+                case 3 -> new Ask("read", null, state -> one(state, key));
                 default ->
                         new Ask(
                                 "txn",
@@ -507,6 +501,27 @@ final class RandomHistories {
         };
     }
 
+    /// Transactions that write one of four keys, most after a read of one: some depend on each other only by way of others.
+    static Calls copies() {
+        return (random, number) -> {
+            List<Object> write = List.of("w", (long) random.nextInt(4), 1L + random.nextInt(2));
+            if (random.nextInt(4) == 0) {
+                return new Ask("txn", List.of(write));
+            }
+            Long key = (long) random.nextInt(4);
+            return new Ask(
+                    "txn",
+                    List.of(Arrays.asList("r", key, null), write),
+                    state ->
+                            List.of(Arrays.asList("r", key, known((Map<?, ?>) state, key)), write));
+        };
+    }
+
+    /// What a read of one of several registers answers.
+    static Map<Object, @Nullable Object> one(Object state, Object key) {
+        return Collections.singletonMap(key, known((Map<?, ?>) state, key));
+    }
+
     private static Map<String, @Nullable Object> both(Map<?, ?> state) {
         Map<String, @Nullable Object> both = new HashMap<>();
         both.put("x", known(state, "x"));
@@ -514,7 +529,7 @@ final class RandomHistories {
         return both;
     }
 
-    private static @Nullable Object known(Map<?, ?> state, String key) {
+    private static @Nullable Object known(Map<?, ?> state, Object key) {
         Object value = state.get(key);
         return value == Absent.ABSENT ? null : value;
     }
