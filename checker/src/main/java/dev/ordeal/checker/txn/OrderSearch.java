@@ -29,6 +29,9 @@ final class OrderSearch {
     /// One of two writes of a key was complete before the other transaction began.
     static final int EXCLUSIVE = 64;
 
+    /// The number of pairs without an order that are remembered; all their orders are tried.
+    private static final int MOST_STUCK = 4;
+
     private final Footprints footprints;
     private final Promise promise;
     private final Budget budget;
@@ -420,6 +423,7 @@ final class OrderSearch {
         Deque<Attempt> attempts = new ArrayDeque<>();
         int next = 0;
         int count = pairs.size();
+        List<int[]> stuck = new ArrayList<>();
         while (true) {
             while (next < pairs.size() && isOrdered(pairs.get(next))) {
                 budget.step();
@@ -438,6 +442,14 @@ final class OrderSearch {
                 Attempt last = attempts.pop();
                 undo(last.changes, last.edges);
                 next = last.pair;
+                if (!haveAnOrder(stuck)) {
+                    continue; // This attempt is not to blame, so another in its place is no help.
+                }
+                if (last.swapped) {
+                    stuck.remove(pairs.get(next));
+                    stuck.addFirst(pairs.get(next));
+                    stuck.subList(Math.min(stuck.size(), MOST_STUCK), stuck.size()).clear();
+                }
                 if (last.end - next > 1) {
                     count = (last.end - next) / 4 + 1;
                     break;
@@ -462,6 +474,22 @@ final class OrderSearch {
             }
         }
         return saturates();
+    }
+
+    /// Whether some order of these pairs fits what is known now. It changes nothing.
+    private boolean haveAnOrder(List<int[]> some) {
+        boolean fits = some.isEmpty();
+        for (int first = 0; first < 2 && !fits; first++) {
+            int[] pair = some.getFirst();
+            int changesBefore = changes;
+            int edgesBefore = edges;
+            fits =
+                    follow(pair[first], pair[1 - first], pair[2], -1)
+                            && saturates()
+                            && haveAnOrder(some.subList(1, some.size()));
+            undo(changesBefore, edgesBefore);
+        }
+        return fits;
     }
 
     private boolean isOrdered(int[] pair) {
