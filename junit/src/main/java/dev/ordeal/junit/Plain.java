@@ -41,6 +41,7 @@ final class Plain {
     private Plain() {}
 
     /// @throws IllegalArgumentException if nothing says what the value is
+    @SuppressWarnings("JavaUtilDate") // Tests may record one.
     static @Nullable Object of(@Nullable Object value) {
         return switch (value) {
             case null -> null;
