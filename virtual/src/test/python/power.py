@@ -116,6 +116,16 @@ def renamed_behind_a_link():
     os.fsync(os.open(".", os.O_RDONLY))
 
 
+def only_its_later_name():
+    os.unlink("data")
+    file = os.open("next", os.O_WRONLY | os.O_CREAT)
+    os.link("next", "data")
+    os.unlink("next")
+    os.write(file, NEW)
+    os.fsync(file)
+    os.write(file, NEW)
+
+
 def failed_renames():
     synced("other", b"x")
     os.pwrite(data, NEW, 0)
@@ -139,6 +149,8 @@ def unknown_ways():
     synced("other", b"x")
     assert call("renameat2", HERE, b"data", HERE, b"other", EXCHANGE) < 0
     assert libc.open(b".", os.O_TMPFILE | os.O_WRONLY, 0o600) < 0 and ctypes.get_errno() == errno.EOPNOTSUPP
+    assert libc.open(b"\xff", os.O_CREAT | os.O_WRONLY, 0o600) < 0 and ctypes.get_errno() == errno.EILSEQ
+    assert libc.mkdir(b"x/" * 5000, 0o700) < 0 and ctypes.get_errno() == errno.ENAMETOOLONG
 
 
 data = synced("data", b"o" * 2 * PAGE)

@@ -99,8 +99,8 @@ final class DiskCalls {
 
     /// How much room there is: the same on each machine that runs it.
     private long space(LinuxThread thread, String name) {
-        Path path = path(thread.process, name);
-        if (path == null || !Linux.exists(path.toString())) {
+        String path = Paths.found(thread.process, name, true);
+        if (!path.startsWith("/") || KernelFiles.isKernels(path)) {
             return Calls.BY_KERNEL;
         }
         long free = disk.isFull() ? 0 : BLOCKS / 2;
@@ -147,7 +147,10 @@ final class DiskCalls {
         int copy = Linux.copy(process.handle, descriptor);
         if (copy >= 0) {
             String name = Linux.target("/proc/" + process.id + "/fd/" + descriptor);
-            Path path = paths.onDisk(name);
+            Path path =
+                    paths.isOnDisk(name)
+                            ? paths.onDisk(name)
+                            : view.laterName(FileView.inode(copy));
             if (path != null) {
                 file = opened(path, Linux.call(SystemCall.FCNTL, copy, 3, 0));
             }
@@ -283,12 +286,12 @@ final class DiskCalls {
 
     private List<MemoryMap.Region> sharedFiles(LinuxProcess process) {
         return MemoryMap.of(process.id).stream()
-                .filter(each -> each.isShared() && paths.onDisk(each.name()) != null)
+                .filter(each -> each.isShared() && paths.isOnDisk(each.path()))
                 .toList();
     }
 
     private DiskFile file(MemoryMap.Region shared) {
-        return disk.opened(Objects.requireNonNull(paths.onDisk(shared.name())));
+        return disk.opened(Objects.requireNonNull(paths.onDisk(shared.path())));
     }
 
     // Syncs: the real disk need not sync, because nothing here outlives the machine that runs it

@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.util.BitSet;
 import java.util.List;
 
@@ -13,6 +14,7 @@ final class FileCalls {
     private static final int EMPTY_PATH = 0x1000;
     private static final int HERE = -100;
     private static final int SET_STATUS = 4;
+    private static final int MOUNTS_AGAIN = 0x20;
 
     /// What the kernel does rightly by itself, for files and for the process that asks.
     private static final BitSet KNOWN =
@@ -26,7 +28,7 @@ final class FileCalls {
                     ioprio_set ioprio_get rt_sigpending mlockall munlockall get_robust_list set_mempolicy personality
                     shmget shmat shmctl shmdt semget semctl inotify_add_watch inotify_rm_watch
                     kcmp process_madvise set_mempolicy_home_node
-                    unshare setns mount umount2 pivot_root chroot sethostname setdomainname
+                    unshare setns umount2 pivot_root chroot sethostname setdomainname
                     """);
 
     private final LinuxProgram program;
@@ -56,6 +58,16 @@ final class FileCalls {
     }
 
     long answer(LinuxThread thread) {
+        try {
+            return answerTo(thread);
+        } catch (InvalidPathException e) {
+            program.lacks(
+                    "file with this name: names must be UTF-8, and beyond ASCII Ordeal needs a locale such as LC_ALL=C.UTF-8");
+            return LinuxError.BAD_CHARACTERS;
+        }
+    }
+
+    private long answerTo(LinuxThread thread) {
         long[] a = thread.arguments;
         LinuxProcess process = thread.process;
         return switch (thread.call) {
@@ -69,6 +81,13 @@ final class FileCalls {
             case SystemCall.STATX -> status(thread, a[0], a[1], a[2], a[4]);
             case SystemCall.FSTAT -> status(process, (int) a[0], thread, a[1]);
             case SystemCall.GETDENTS64 -> names(process, a);
+            case SystemCall.MOUNT -> {
+                if ((a[3] & MOUNTS_AGAIN) == 0) {
+                    yield Calls.BY_KERNEL;
+                }
+                program.lacks("remount: the file systems are those of the real machine");
+                yield LinuxError.NOT_PERMITTED;
+            }
             case SystemCall.FLOCK -> locks().whole(thread);
             case SystemCall.FCNTL -> control(thread);
             case SystemCall.INOTIFY_INIT, SystemCall.INOTIFY_INIT1 -> {
@@ -110,7 +129,11 @@ final class FileCalls {
     private long open(LinuxThread thread, long folder, long nameAt, long flags) {
         String name = thread.memory().text(nameAt);
         boolean closes = (flags & CLOSES_ON_EXEC) != 0;
-        if (name.equals("/dev/urandom") || name.equals("/dev/random")) {
+        String path = Paths.absolute(thread.process, folder, name);
+        if (KernelFiles.isKernels(path) && path.contains("/.")) {
+            path = Paths.resolved(thread.process, path, true);
+        }
+        if (path.equals("/dev/urandom") || path.equals("/dev/random")) {
             return program.open(thread, new Chance(program.random), closes);
         }
         int again =
@@ -125,7 +148,6 @@ final class FileCalls {
             open.share();
             return program.open(thread, open, closes);
         }
-        String path = Paths.absolute(thread.process, folder, name);
         if (KernelFiles.isAbsent(path)) {
             return LinuxError.NO_ENTRY;
         }

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// What files look like on a simulated machine: their times are virtual, the numbers of their inodes and the order of names in a folder
 /// the same in each run. Processes that follow each other on the machine share it.
@@ -59,6 +60,7 @@ final class FileView {
     private final Map<Inode, Times> times = new HashMap<>();
     private final Map<Inode, Integer> numbers = new HashMap<>();
     private final Map<Integer, List<Entry>> listings = new HashMap<>();
+    private final Map<Inode, Path> laterNames = new HashMap<>();
     private int nextNumber = FIRST_NUMBER;
 
     // Finding files
@@ -67,6 +69,9 @@ final class FileView {
     ///
     /// @return a descriptor, or an error
     static int find(LinuxProcess process, String path, boolean follows) {
+        if (Paths.isTooLong(path)) {
+            return (int) LinuxError.NAME_TOO_LONG;
+        }
         String ofProcess = KernelFiles.real(process, path, follows);
         if (ofProcess != null) {
             return Linux.open(ofProcess, PATH_ONLY | (follows ? 0 : NO_FOLLOW));
@@ -229,6 +234,17 @@ final class FileView {
 
     void changed(Inode inode, long now) {
         times.put(inode, new Times(now, now));
+    }
+
+    /// A file has got another name.
+    void linked(Path name) {
+        laterNames.put(inode(name), name);
+    }
+
+    /// The name that a file has got since it was opened by one that is gone; null if it has none.
+    @Nullable Path laterName(Inode inode) {
+        Path name = laterNames.get(inode);
+        return name != null && kind(name) == Kind.FILE && inode(name).equals(inode) ? name : null;
     }
 
     /// A program has set the time of a file.

@@ -1,7 +1,9 @@
 package dev.ordeal.virtual.kernel;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -11,11 +13,20 @@ import org.jspecify.annotations.Nullable;
 final class KernelFiles {
     private static final Pattern ABSENT =
             Pattern.compile(
-                    "/proc/cgroups|/sys/fs/cgroup/.+|/sys/kernel/mm/transparent_hugepage/.+");
+                    "/proc/cgroups|/proc/pressure/.+|/sys/fs/cgroup/.+|/sys/kernel/mm/transparent_hugepage/.+");
+
+    /// Counters of the real machine, which programs show and do not need.
+    private static final Pattern EMPTY =
+            Pattern.compile(
+                    "/proc/(vmstat|diskstats|interrupts|softirqs|schedstat|zoneinfo|slabinfo|buddyinfo)");
+
+    /// Devices that keep nothing, terminals that a program makes, and the settings of its own processes.
+    private static final Pattern WRITABLE =
+            Pattern.compile("/dev/(null|zero|full|u?random|ptmx|pts/.+)|/proc/\\d+/.+");
 
     /// A process, perhaps one of its threads, and a name.
     private static final Pattern OF_PROCESS =
-            Pattern.compile("/proc/(self|\\d+)((?:/task/\\d+)?)/(\\w+)");
+            Pattern.compile("/proc/(self|thread-self|\\d+)((?:/task/\\d+)?)/(\\w+)");
 
     private static final Map<String, String> LINKS =
             Map.of(
@@ -76,6 +87,10 @@ final class KernelFiles {
         return name.matches("/proc/\\d+/.*") ? "/proc/" + reader.id + "/root" + name : null;
     }
 
+    static boolean isWritable(String path) {
+        return WRITABLE.matcher(path).matches();
+    }
+
     static boolean isAbsent(String path) {
         return ABSENT.matcher(path).matches();
     }
@@ -88,8 +103,15 @@ final class KernelFiles {
             case "/sys/devices/system/cpu/online" -> "0\n";
             case "/proc/uptime" -> String.format(Locale.ROOT, "%1$.2f %1$.2f\n", up / 1e9);
             case "/proc/stat" -> work(up / SECOND, (reader.program.time(0) - up) / SECOND);
-            default -> ofProcess(reader, path);
+            case "/proc/1/cmdline" -> "init\0";
+            case "/proc/sys/kernel/random/uuid" -> uuid(reader.program.random.nextLong());
+            case "/proc/sys/kernel/random/boot_id" -> uuid(reader.program.name);
+            default -> EMPTY.matcher(path).matches() ? "" : ofProcess(reader, path);
         };
+    }
+
+    private static String uuid(Object of) {
+        return UUID.nameUUIDFromBytes(of.toString().getBytes(StandardCharsets.UTF_8)) + "\n";
     }
 
     /// One processor, which has been idle since the machine started.
@@ -112,7 +134,7 @@ final class KernelFiles {
         if (!parts.matches()) {
             return null;
         }
-        Object number = parts.group(1).equals("self") ? reader.number : parts.group(1);
+        Object number = parts.group(1).endsWith("self") ? reader.number : parts.group(1);
         String name = parts.group(3);
         String real =
                 "/proc/%s/root/proc/%s%s/%s".formatted(reader.id, number, parts.group(2), name);
@@ -123,7 +145,9 @@ final class KernelFiles {
             case "mounts" -> MOUNTS;
             case "mountinfo" -> MOUNT_INFO;
             case "cgroup" -> "0::/\n";
-            case "smaps", "smaps_rollup" -> "";
+            case "smaps", "smaps_rollup", "sched" -> "";
+            case "schedstat" -> "0 0 0\n";
+            case "io" -> Linux.text(real).replaceAll("\\d+", "0");
             case "stat" -> stat(Linux.text(real));
             case "statm" -> Linux.text(real).replaceFirst(" \\d+ \\d+ ", " " + PAGES + " 0 ");
             case "status" -> status(Linux.text(real));

@@ -20,8 +20,10 @@ final class LinuxError {
     static final long READ_ONLY = -30;
     static final long BROKEN_PIPE = -32;
     static final long DEADLOCK = -35;
+    static final long NAME_TOO_LONG = -36;
     static final long NOT_THERE =
             -38; // ENOSYS: the kernel lacks the call, and programs use an older one
+    static final long BAD_CHARACTERS = -84;
     static final long NOT_A_SOCKET = -88;
     static final long NO_DESTINATION = -89;
     static final long TOO_LONG = -90;

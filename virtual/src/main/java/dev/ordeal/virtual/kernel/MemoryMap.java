@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,6 +10,11 @@ final class MemoryMap {
     record Region(long from, long to, String rights, long offset, String file, String name) {
         boolean isCode() {
             return rights.charAt(2) == 'x';
+        }
+
+        /// Its name as programs write it.
+        String path() {
+            return new String(name.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
         }
 
         boolean isWritable() {

@@ -87,10 +87,7 @@ final class NameCalls {
         String found = Paths.resolved(thread.process, name, !onlyNew && (flags & NO_FOLLOW) == 0);
         Path path = paths.onDisk(found);
         if (path == null) {
-            if (changes) {
-                refuses(found);
-            }
-            return Calls.BY_KERNEL;
+            return changes ? outside(found) : Calls.BY_KERNEL;
         }
         FileView.Kind kind = FileView.kind(path);
         Pipe pipe = kind == FileView.Kind.PIPE && !onlyNew ? pipes.get(FileView.inode(path)) : null;
@@ -115,15 +112,21 @@ final class NameCalls {
         return Calls.BY_KERNEL;
     }
 
-    /// The machine is read-only outside of the program's folders, but for devices and the like: the kernel refuses it.
-    private void refuses(String name) {
+    /// The machine is read-only outside of the program's folders. The kernel sees to that, but would let root write to its settings and
+    /// to devices, which are those of the real machine.
+    private long outside(String name) {
         boolean isFile = name.startsWith("/") && !name.endsWith(" (deleted)");
-        if (isFile && !KernelFiles.isKernels(name)) {
-            program.says(
-                    "the program wants to write "
-                            + name
-                            + ", which it cannot: it has its folder, and /tmp for itself");
+        if (!isFile || KernelFiles.isWritable(name)) {
+            return Calls.BY_KERNEL;
         }
+        if (name.equals("/dev/tty")) {
+            return LinuxError.NO_DEVICE; // Shells try it. A node has no terminal.
+        }
+        program.says(
+                "the program wants to write "
+                        + name
+                        + ", which it cannot: it has its folder, and /tmp for itself");
+        return KernelFiles.isKernels(name) ? LinuxError.READ_ONLY : Calls.BY_KERNEL;
     }
 
     private boolean hasRoom() {
@@ -181,7 +184,10 @@ final class NameCalls {
             return DiskCalls.error(disk);
         }
         disk.links(from, to);
-        thread.afterwards(() -> touch(to.getParent()));
+        thread.afterwards(() -> {
+            view.linked(to);
+            touch(to.getParent());
+        });
         return Calls.BY_KERNEL;
     }
 

@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,6 +23,8 @@ final class Paths {
                     "/proc/loadavg");
 
     private static final int MOST_LINKS = 40;
+    private static final int LONGEST_BYTES = 4095;
+    private static final char NO_CHARACTER = 0xfffd;
 
     private final Path folder;
     private final Path view;
@@ -98,8 +102,23 @@ final class Paths {
     /// Where a file of the machine's disk is; null if the path is elsewhere.
     ///
     /// @param path without links and dots, as the kernel tells it, or [#resolved]
+    /// @throws InvalidPathException if this JVM cannot name the file
     @Nullable Path onDisk(String path) {
-        return mount(path) == null || path.endsWith(" (deleted)") ? null : Path.of(real(path));
+        if (!isOnDisk(path)) {
+            return null;
+        }
+        if (path.indexOf(NO_CHARACTER) >= 0) {
+            throw new InvalidPathException(path, "it is no UTF-8");
+        }
+        return Path.of(real(path));
+    }
+
+    boolean isOnDisk(String path) {
+        return mount(path) != null && !path.endsWith(" (deleted)");
+    }
+
+    static boolean isTooLong(String path) {
+        return path.getBytes(StandardCharsets.UTF_8).length > LONGEST_BYTES;
     }
 
     /// Whether a file belongs to the simulation, so that its real times mean nothing.
@@ -118,7 +137,7 @@ final class Paths {
     /// @param follows whether a link at its end stands for where it leads
     static String resolved(LinuxProcess process, String path, boolean follows) {
         String next = path;
-        for (int links = 0; links < MOST_LINKS; links++) {
+        for (int links = 0; links < MOST_LINKS && !isTooLong(next); links++) {
             String found = found(process, next, follows);
             if (!found.isEmpty()) {
                 return found;
@@ -139,7 +158,8 @@ final class Paths {
         return "";
     }
 
-    private static String found(LinuxProcess process, String path, boolean follows) {
+    /// The same for a file that is there; empty otherwise.
+    static String found(LinuxProcess process, String path, boolean follows) {
         int file = FileView.find(process, path, follows);
         if (file < 0) {
             return "";

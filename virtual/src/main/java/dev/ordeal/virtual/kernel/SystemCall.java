@@ -98,6 +98,7 @@ final class SystemCall {
     static final int ADJTIMEX = 159;
     static final int SYNC = 162;
     static final int SETTIMEOFDAY = 164;
+    static final int MOUNT = 165;
     static final int REBOOT = 169;
     static final int TKILL = 200;
     static final int TIME = 201;

@@ -62,6 +62,22 @@ final class MachineIT {
         assertThat(home).doesNotExist();
     }
 
+    /// Start scripts tune the kernel. The setting here is one of the few that a machine has for itself, and the folder is none to remount.
+    @Test
+    void theKernelsSettingsStayAsTheyAre() throws IOException, InterruptedException {
+        String script =
+                """
+                exec 2>/dev/null; echo other > /proc/sys/kernel/hostname; hostname
+                python3 -S -c 'import ctypes; print(ctypes.CDLL(None).mount(0, b"missing", 0, 32, 0))'
+                """;
+        assertThat(run(script, 1))
+                .containsExactly(
+                        "ordeal: the program wants to write /proc/sys/kernel/hostname, which it cannot: it has its folder, and /tmp for itself",
+                        "one",
+                        "ordeal: virtual time has no remount: the file systems are those of the real machine",
+                        "-1");
+    }
+
     @Test
     void itHasANameAndATimeOfItsOwn() throws IOException, InterruptedException {
         assertThat(run("hostname; date +%Y-%m-%d; sleep 86400; date +%Y-%m-%d", 1))
@@ -181,7 +197,8 @@ final class MachineIT {
         String script =
                 """
                 for i in 1 2 3 4 5; do (sleep 0.0$i; echo $i $$ $(od -An -N8 -tx8 /dev/urandom)) & done
-                wait; ls -i | wc -l; date +%N
+                wait; ls -i | wc -l; date +%N; stat -f -c %f /
+                cd /proc; cat sys/kernel/random/uuid ./uptime vmstat 1/cmdline thread-self/stat self/io
                 """;
         List<String> first = run(script, 1);
         List<String> again = new Again(folder.resolve("again")).run(script);

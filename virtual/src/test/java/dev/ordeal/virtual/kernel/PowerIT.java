@@ -68,6 +68,7 @@ final class PowerIT {
         "cut_by_openat2, oo",
         "cut_by_its_descriptor, oo",
         "renamed_behind_a_link, ''",
+        "only_its_later_name, n",
         "failed_renames, oo",
         "link_replaced, oo"
     })
@@ -87,7 +88,8 @@ final class PowerIT {
         assertThat(machines.printed)
                 .containsExactly(
                         "ordeal: virtual time has no RENAME_EXCHANGE or RENAME_WHITEOUT",
-                        "ordeal: virtual time has no O_TMPFILE for files that get a name later");
+                        "ordeal: virtual time has no O_TMPFILE for files that get a name later",
+                        "ordeal: virtual time has no file with this name: names must be UTF-8, and beyond ASCII Ordeal needs a locale such as LC_ALL=C.UTF-8");
     }
 
     @Test
