@@ -207,6 +207,13 @@ public final class LinuxProgram extends Node {
         says("virtual time has no " + what);
     }
 
+    void cannotWrite(String path) {
+        says(
+                "the program wants to write "
+                        + path
+                        + ", which it cannot: it has its folder, and /tmp for itself");
+    }
+
     /// Says something about the program in its log, once.
     void says(String line) {
         if (said.add(line)) {

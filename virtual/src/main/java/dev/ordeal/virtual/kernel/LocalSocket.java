@@ -61,9 +61,9 @@ final class LocalSocket extends Socket {
             return LinuxError.INVALID;
         }
         String wanted = SocketName.local(thread.memory(), at, size);
-        String absolute = Paths.absolute(thread.process, -100, wanted);
+        String absolute = place(thread, wanted, false);
         if (!absolute.startsWith("@")) {
-            long made = Linux.makeSocket(program.files.paths().real(absolute));
+            long made = makeFile(absolute);
             if (made < 0) {
                 return made == LinuxError.EXISTS ? LinuxError.ADDRESS_IN_USE : made;
             }
@@ -97,10 +97,29 @@ final class LocalSocket extends Socket {
         return backlog.poll();
     }
 
+    /// What a name means on the machine: a path without links, or an abstract name.
+    private static String place(LinuxThread thread, String name, boolean follows) {
+        return name.startsWith("@")
+                ? name
+                : Paths.resolved(
+                        thread.process, Paths.absolute(thread.process, -100, name), follows);
+    }
+
+    /// The supervisor makes the file, and is not kept from the real file system as the program is.
+    private long makeFile(String path) {
+        if (path.isEmpty()) {
+            return LinuxError.NO_ENTRY;
+        }
+        if (!program.files.paths().isOnDisk(path)) {
+            program.cannotWrite(path);
+            return LinuxError.READ_ONLY;
+        }
+        return Linux.makeSocket(program.files.paths().real(path));
+    }
+
     @Override
     long connect(LinuxThread thread, long at, int size) {
-        String wanted =
-                Paths.absolute(thread.process, -100, SocketName.local(thread.memory(), at, size));
+        String wanted = place(thread, SocketName.local(thread.memory(), at, size), true);
         LocalSocket there = program.localSockets().get(wanted);
         if (there == null) {
             return wanted.startsWith("@") || Linux.exists(program.files.paths().real(wanted))

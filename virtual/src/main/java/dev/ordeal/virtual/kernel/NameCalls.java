@@ -122,10 +122,7 @@ final class NameCalls {
         if (name.equals("/dev/tty")) {
             return LinuxError.NO_DEVICE; // Shells try it. A node has no terminal.
         }
-        program.says(
-                "the program wants to write "
-                        + name
-                        + ", which it cannot: it has its folder, and /tmp for itself");
+        program.cannotWrite(name);
         return KernelFiles.isKernels(name) ? LinuxError.READ_ONLY : Calls.BY_KERNEL;
     }
 

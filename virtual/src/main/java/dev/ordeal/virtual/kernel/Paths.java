@@ -173,7 +173,7 @@ final class Paths {
     ///
     /// @param at the descriptor; -100: the folder in which the process is
     static String absolute(LinuxProcess process, long at, String name) {
-        if (name.startsWith("/") || name.startsWith("@")) {
+        if (name.startsWith("/")) {
             return name;
         }
         String from = "/proc/" + process.id + ((int) at == -100 ? "/cwd" : "/fd/" + (int) at);

@@ -69,6 +69,7 @@ final class AsRealIT {
                 "mkfifo p; stat -c %F p; cat p & echo one > p; wait; test -p p && rm p && ls",
                 "mkfifo p q; (while read x < p && [ $x != end ]; do echo $x > q; done) & for i in 1 2; do echo $i > p; cat q; done; echo end > p; wait",
                 "mkfifo p; exec 3<>p; echo lost >&3; exec 3>&-; exec 3<>p; timeout 0.2 cat p; echo $?",
+                "echo x > @file; test -f @file && cat @file",
                 "nproc > /dev/null; id -u; umask; ulimit -n > /dev/null; echo done"
             })
     void scripts(String script) throws IOException, InterruptedException {

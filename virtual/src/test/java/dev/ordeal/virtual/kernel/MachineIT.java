@@ -79,6 +79,17 @@ final class MachineIT {
     }
 
     @Test
+    void noSocketIsMadeOutsideOfItsFolder() throws IOException, InterruptedException {
+        Path outside = folder.resolve("socket");
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        String bind = "import socket; socket.socket(socket.AF_UNIX).bind('%s')".formatted(outside);
+        machines.run(machines.start("one", List.of("python3", "-S", "-c", bind)));
+
+        assertThat(machines.printed).last().asString().contains("Error: [Errno");
+        assertThat(outside).doesNotExist();
+    }
+
+    @Test
     void itHasANameAndATimeOfItsOwn() throws IOException, InterruptedException {
         assertThat(run("hostname; date +%Y-%m-%d; sleep 86400; date +%Y-%m-%d", 1))
                 .containsExactly("one", "2027-01-15", "2027-01-16");
