@@ -83,7 +83,8 @@ public final class Judge {
     ///
     /// @throws IllegalArgumentException if the history has operations that the check does not know
     public Finding check(String check, RunRecord run, Bounds bounds) {
-        return check(check, new Checks(engine), run, bounds);
+        Finding finding = check(check, new Checks(engine), run, bounds);
+        return CutOffNodes.named(List.of(finding), run.history()).getFirst();
     }
 
     public boolean knows(String check) {

@@ -36,14 +36,23 @@ final class CutOffNodesTest {
     }
 
     private Verdict judge(String lines) throws Exception {
+        return new Judge().judge(record(lines), Bounds.defaults()).verdict();
+    }
+
+    private RunRecord record(String lines) throws Exception {
         Path file = Files.writeString(directory.resolve("history.jsonl"), lines);
-        RunRecord run =
-                new RunRecord(
-                        Histories.read(file),
-                        List.of(),
-                        List.of("linearizable register"),
-                        Expectations.none());
-        return new Judge().judge(run, Bounds.defaults()).verdict();
+        return new RunRecord(
+                Histories.read(file),
+                List.of(),
+                List.of("linearizable register"),
+                Expectations.none());
+    }
+
+    @Test
+    void aHistoryThatIsJudgedWithoutItsRunNamesTheNodeToo() throws Exception {
+        RunRecord run = record(CUT + read(2, "n3", 1) + HEALED);
+        Finding finding = new Judge().check("linearizable register", run, Bounds.defaults());
+        assertThat(finding.verdict().sentence()).startsWith("cut-off node: n3 ");
     }
 
     @Test
