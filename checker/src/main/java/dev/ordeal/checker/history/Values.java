@@ -5,8 +5,6 @@ import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.AbstractMap;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -238,17 +236,10 @@ public final class Values {
 
     private Map<@Nullable Object, @Nullable Object> map(int number) {
         int size = listSize(number) / 2;
-        List<Map.Entry<@Nullable Object, @Nullable Object>> entries = new ArrayList<>(size);
+        Map<@Nullable Object, @Nullable Object> map = LinkedHashMap.newLinkedHashMap(size);
         for (int place = 0; place < 2 * size; place += 2) {
-            entries.add(
-                    new AbstractMap.SimpleImmutableEntry<>(
-                            get(element(number, place)), get(element(number, place + 1))));
+            map.put(get(element(number, place)), get(element(number, place + 1)));
         }
-        if (size <= SmallMap.MOST_ENTRIES) {
-            return new SmallMap(Collections.unmodifiableList(entries));
-        }
-        Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
-        entries.forEach(entry -> map.put(entry.getKey(), entry.getValue()));
         return Collections.unmodifiableMap(map);
     }
 
