@@ -4,6 +4,7 @@ import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.Denial;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.Reply;
 import dev.ordeal.checker.history.Values;
 import dev.ordeal.checker.history.Vocabulary;
 import dev.ordeal.checker.linear.Descriptions;
@@ -29,7 +30,8 @@ final class EventualSet extends DataRules {
     static final Vocabulary WORDS =
             new Vocabulary(
                     Map.of("add", Denial.NOT_DONE, "read", Denial.NOTHING),
-                    Map.of("insert", "add", "put", "add", "get", "read", "list", "read"));
+                    Map.of("insert", "add", "put", "add", "get", "read", "list", "read"),
+                    Map.of("add", Reply.RECEIPT, "read", Reply.ELEMENTS));
 
     private final Map<List<Integer>, Element> elements = new LinkedHashMap<>();
 

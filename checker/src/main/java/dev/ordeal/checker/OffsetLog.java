@@ -4,6 +4,7 @@ import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.Denial;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.Reply;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.Vocabulary;
 import dev.ordeal.checker.linear.Descriptions;
@@ -40,7 +41,8 @@ final class OffsetLog extends DataRules {
                     Map.of("send", Denial.NOT_DONE, "poll", Denial.NOTHING, "txn", Denial.NOT_DONE),
                     Map.of(
                             "produce", "send", "publish", "send", "append", "send", "write", "send",
-                            "consume", "poll", "fetch", "poll", "receive", "poll", "read", "poll"));
+                            "consume", "poll", "fetch", "poll", "receive", "poll", "read", "poll"),
+                    Map.of("send", Reply.NUMBER, "poll", Reply.OWN, "txn", Reply.OWN));
 
     private static final int BYTES_AN_ENTRY = 250;
 

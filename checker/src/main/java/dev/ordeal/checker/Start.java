@@ -8,6 +8,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Values;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,45 +20,98 @@ import org.jspecify.annotations.Nullable;
 public record Start(String check, History history) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /// The operations that write a value, or add it to what a key holds.
+    /// The operations that write a value.
     private static final List<String> WRITES = List.of("put", "write");
-
-    private static final List<String> ADDS = List.of("add", "enqueue", "append");
 
     /// A history as its check says that it began.
     ///
     /// @throws IllegalArgumentException if this check cannot begin so
     public static Start of(String check, History history) {
         int from = check.indexOf(Models.FROM);
-        Optional<Map<String, @Nullable Object>> values =
-                from < 0 ? Optional.empty() : keys(check.substring(from + Models.FROM.length()));
-        if (values.isEmpty()) {
-            return new Start(from < 0 ? check : spelled(check, from, history), history);
-        }
-        String plain = check.substring(0, from);
-        if (TransactionCheck.named(plain).isPresent()) {
-            return new Start(plain, Before.hidden(history, values.get()));
-        }
-        String name = check.substring(plain.lastIndexOf(' ') + 1);
-        Model<?> model = Models.named(plain.substring(plain.lastIndexOf(' ') + 1)).orElseThrow();
-        // A register may also hold a map.
-        boolean whole = !Before.hasKey(history, values.get().keySet());
-        if (!model.byKey() || (whole && Models.named(name).isPresent())) {
+        if (from < 0) {
             return new Start(check, history);
         }
-        if (!plain.startsWith(LinearizableCheck.PREFIX)) {
-            throw new IllegalArgumentException(
-                    "--initial with a value for each key is for histories that must be linearizable");
+        String plain = check.substring(0, from);
+        String value = check.substring(from + Models.FROM.length());
+        String name = plain.substring(plain.lastIndexOf(' ') + 1);
+        Optional<Map<String, @Nullable Object>> values = keys(value);
+        if (values.isPresent() && TransactionCheck.named(plain).isPresent()) {
+            return new Start(plain, Before.hidden(history, values.get()));
         }
+        if (plain.equals(EventualSet.NAME)) {
+            return new Start(
+                    plain,
+                    Before.written(
+                            history,
+                            values.orElseGet(() -> everyKey(value, history)),
+                            "add",
+                            true));
+        }
+        Model<?> model = Models.named(name).orElseThrow();
+        boolean whole = Models.named(name + Models.FROM + value).isPresent();
+        if (values.isEmpty()) {
+            return whole
+                    ? new Start(spelled(check, from, history), history)
+                    : byKey(plain, model, everyKey(value, history), history);
+        }
+        // A register may also hold a map.
+        if (!model.byKey() || (whole && !Before.hasKey(history, values.get().keySet()))) {
+            return new Start(check, history);
+        }
+        return byKey(plain, model, values.get(), history);
+    }
+
+    /// Where real time counts, a first client writes the values, so that the fast engines of the model apply. Otherwise its writes could
+    /// come late, so the model begins with them.
+    private static Start byKey(
+            String plain, Model<?> model, Map<String, @Nullable Object> values, History history) {
         Set<String> known = model.vocabulary().operations().keySet();
         Optional<String> write = WRITES.stream().filter(known::contains).findFirst();
-        Optional<String> add = ADDS.stream().filter(known::contains).findFirst();
-        return write.or(() -> add)
-                .map(f -> Before.written(history, values.get(), f, write.isEmpty()))
-                .map(started -> new Start(plain, started))
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                "the model " + model.name() + " cannot start with values by key"));
+
+        Optional<String> f = write.or(() -> Models.adding(model));
+        if (plain.startsWith(LinearizableCheck.PREFIX) && f.isPresent() && !model.needsInitial()) {
+            return new Start(plain, Before.written(history, values, f.get(), write.isEmpty()));
+        }
+        Map<String, @Nullable Object> spelled = new LinkedHashMap<>(values);
+        for (int i = 0; i < history.size(); i++) {
+            Object seen =
+                    history.resultId(i) == Values.NONE
+                            ? null
+                            : history.values().get(history.resultId(i));
+            String key = Before.nameOfKey(history, i);
+            if (seen != null && seen.toString().equals(String.valueOf(values.get(key)))) {
+                spelled.put(key, seen);
+            }
+        }
+        String start = Models.FROM + Models.KEYS + JSON.valueToTree(spelled);
+        if (Models.named(model.name() + start).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the model " + model.name() + " cannot start with these values by key");
+        }
+        return new Start(plain + start, history);
+    }
+
+    /// The same elements for each key of the history, or for its only object.
+    private static Map<String, @Nullable Object> everyKey(String value, History history) {
+        List<?> elements =
+                elements(value)
+                        .orElseThrow(() ->
+                                new IllegalArgumentException(
+                                        "--initial must be a list of elements, not " + value));
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        for (int i = 0; i < history.size(); i++) {
+            values.put(Before.nameOfKey(history, i), elements);
+        }
+        return values;
+    }
+
+    /// The elements in a JSON array; empty for any other value.
+    public static Optional<List<?>> elements(String value) {
+        try {
+            return Optional.ofNullable(JSON.readValue(value, List.class));
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
     }
 
     /// The check with its initial number as a text, if the history only has that. Databases answer numbers as texts.
@@ -84,7 +138,7 @@ public record Start(String check, History history) {
     /// The values by key in a JSON object; empty for any other value.
     public static Optional<Map<String, @Nullable Object>> keys(String value) {
         try {
-            return Optional.of(JSON.readValue(value, new TypeReference<>() {}));
+            return Optional.ofNullable(JSON.readValue(value, new TypeReference<>() {}));
         } catch (JsonProcessingException e) {
             return Optional.empty();
         }

@@ -1,7 +1,9 @@
 package dev.ordeal.formats;
 
 import dev.ordeal.checker.history.Beginning;
+import dev.ordeal.checker.history.FieldNames;
 import dev.ordeal.checker.history.TimeUnits;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -17,10 +19,10 @@ final class Envelope {
 
     private static final String MOMENT = "[_-]?(time|timestamp|ts|at)";
     private static final String CALL =
-            "((t|ts|time)[_-]?)?(call(ed)?|start(ed)?|begin|began|invoked?|invocation)(%s)?%s"
+            "((t|ts|time)[_-]?)?(call(ed)?|inv|start(ed)?|begin|began|invoked?|invocation)(%s)?%s"
                     .formatted(MOMENT, TimeUnits.SUFFIX);
     private static final String RETURN =
-            "((t|ts|time)[_-]?)?((return|end|finish)(ed)?|stop(ped)?|completed?|completion)(%1$s)?%2$s"
+            "((t|ts|time)[_-]?)?((return|end|finish)(ed)?|ret|stop(ped)?|completed?|completion)(%1$s)?%2$s"
                     .formatted(MOMENT, TimeUnits.SUFFIX);
 
     /// The times of requests and responses, in files without the ones above: log shippers add such fields, too.
@@ -55,6 +57,8 @@ final class Envelope {
                     "(?is)[\\[{]((?=.*\"(%1$s|%2$s)\"\\s*:)(?=.*\"(%3$s|%4$s|%5$s)\"\\s*:)|(?=.*\"(%3$s|%6$s)\"\\s*:)(?=.*\"(%5$s)\"\\s*:)).*"
                             .formatted(CALL, SENT, RETURN, RECEIVED, DURATION, STAMP));
 
+    private static final Pattern END = Pattern.compile(RETURN);
+
     private static final String CALL_LINE = "(?s).*\"type\"\\s*:\\s*\"invoke\".*";
 
     private final FieldNames fieldNames = new FieldNames();
@@ -67,6 +71,22 @@ final class Envelope {
     /// Whether a column with this name says when something was done.
     static boolean namesATime(String column) {
         return column.matches(String.join("|", CALL, SENT, RETURN, STAMP));
+    }
+
+    /// The same fields. But beside an `end`, a `ret` or `return` is no time: it is named `result`.
+    static Map<String, @Nullable Object> withResult(Map<String, @Nullable Object> fields) {
+        for (String name : List.of("ret", "return")) {
+            if (fields.containsKey(name)
+                    && !fields.containsKey("result")
+                    && fields.entrySet().stream()
+                            .anyMatch(other ->
+                                    !other.getKey().equals(name)
+                                            && !(other.getValue() instanceof Boolean)
+                                            && END.matcher(other.getKey()).matches())) {
+                fields.put("result", fields.remove(name));
+            }
+        }
+        return fields;
     }
 
     boolean hasTimes(Map<String, @Nullable Object> fields) {

@@ -1,5 +1,6 @@
 package dev.ordeal.formats;
 
+import dev.ordeal.checker.history.FieldNames;
 import dev.ordeal.checker.history.ForeignFormats;
 import dev.ordeal.checker.history.Formats;
 import dev.ordeal.checker.history.HistoryFormat;

@@ -1,22 +1,25 @@
 package dev.ordeal.formats;
 
 import dev.ordeal.checker.history.Denial;
-import dev.ordeal.checker.history.FileClock;
+import dev.ordeal.checker.history.FieldNames;
 import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.checker.history.Import;
 import dev.ordeal.checker.history.OperationNames;
+import dev.ordeal.checker.history.Reply;
+import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.history.Said;
+import dev.ordeal.checker.history.StatusFields;
+import dev.ordeal.checker.history.Vocabulary;
+import dev.ordeal.checker.history.Wrappings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads what was asked and answered, where a file has the objects of somebody's own client: `op`, `key`, `value`, `result`, or
@@ -38,45 +41,30 @@ final class Operations {
     private static final String TOKEN = "token|fence|fencingtoken";
     private static final String TRANSFER = "from|to|amount";
     private static final String VERSION = "ver(sion)?";
-    private static final String VALUE = "val(ue)?|v|arg(ument)?|arg1|body|payload";
+    private static final String VALUE = "val(ue)?|v|arg(ument)?|arg1|body|payload|steps|ops|mops";
     private static final String INPUT = "input|request|data";
-    private static final String OUTPUT = "out(put)?|response|result|answer|reply|returnvalue";
-    private static final String ERROR =
-            "(is|has)?(error|err|exception)(code|no|message|msg|text|type)?|rc|(ret|return|exit)code";
+    private static final String OUTPUT =
+            "out(put)?|response|result|answer|reply|ret(urn)?val(ue)?|res|resp";
 
-    /// If one of these is false, a compare-and-set found another value. `ok` may be false for any reason.
-    private static final String COMPARED =
-            "success(ful)?|succeeded|applied|swapped|acquired|granted";
-
-    private static final String STATUS =
-            "status(code)?|outcome|http(status)?code|httpstatus|responsecode|grpc(status|code)|code|ok|committed|acked|acknowledged|"
-                    + COMPARED;
-
-    /// Changes that answer a number.
-    private static final String COUNTS =
-            "increment|decrement|add|add-and-get|acquire|lock|send|generate";
+    /// What drivers answer, where it stands among the other fields.
+    private static final String ROWS = Wrappings.ROWS + "|" + Wrappings.CHANGED;
 
     /// The fields that say what was asked and answered.
     static final String CONTENT =
-            String.join("|", F, COMMAND, KEY, VALUE, EXPECTED, NEW, TOKEN, TRANSFER, INPUT, OUTPUT);
+            String.join(
+                    "|", F, COMMAND, KEY, VALUE, EXPECTED, NEW, TOKEN, TRANSFER, INPUT, OUTPUT,
+                    ROWS);
 
     private final FieldNames fieldNames = new FieldNames();
+    private final StatusFields status = new StatusFields();
     private final OperationNames names;
+    private final Vocabulary vocabulary;
 
     /// Whether a value and its version are one, as in [dev.ordeal.checker.model.VersionedPut].
     private final boolean versioned;
 
     /// Whether a `put` names a version.
     private boolean conditional;
-
-    /// What changes wrote, because some answer what was there before, and that may be a word such as `closed`.
-    private final Set<Object> written = new HashSet<>();
-
-    /// Whether locks answer 0 for false, so that their other numbers are no fencing tokens.
-    private boolean zeros;
-
-    /// The answer for a missing key.
-    private final @Nullable Object nothing;
 
     private final Set<String> unused = new TreeSet<>();
 
@@ -86,7 +74,7 @@ final class Operations {
     Operations(Import how) {
         this.names = new OperationNames(how);
         this.versioned = how.model().equals("versioned-put");
-        this.nothing = how.nothing();
+        this.vocabulary = how.vocabulary();
     }
 
     /// Whether a column with this name says what was done.
@@ -98,8 +86,7 @@ final class Operations {
     record Request(String f, @Nullable Object key, @Nullable Object value) {}
 
     /// The response of an operation, of type `ok`, `fail` or `info`; observed if a compare-and-set failed because of another value.
-    record Response(
-            String type, @Nullable Object value, @Nullable String error, boolean observed) {}
+    record Response(String type, Result value, @Nullable String error, boolean observed) {}
 
     /// One of Jepsen's events: the return of an operation, or its call if there is no response.
     static Map<String, @Nullable Object> event(
@@ -110,7 +97,9 @@ final class Operations {
         event.put("key", request.key);
         event.put("type", response == null ? "invoke" : response.type);
         if (response != null) {
-            event.put("value", response.value);
+            if (response.value instanceof Result.Value(Object value)) {
+                event.put("value", value);
+            }
             event.put("error", response.error);
             event.put("observed", response.observed);
         } else if (request.value != null) {
@@ -163,12 +152,10 @@ final class Operations {
             order.keySet().removeIf(name -> !fieldNames.matches(name, TRANSFER));
             value = order;
         }
-        zeros |= fieldNames.matches(f, LOCKS) && Long.valueOf(0).equals(output(f, fields));
+        status.look(fields);
         // The value of a watch is the revision from which it watches.
-        if (denial(f) == Denial.NOTHING && !f.equals("watch")) {
+        if (vocabulary.denial(f) == Denial.NOTHING && !f.equals("watch")) {
             value = null;
-        } else if (value != null) {
-            written.add(value);
         }
         return new Request(f, fieldNames.first(asked, KEY), withVersion(value, asked));
     }
@@ -196,190 +183,96 @@ final class Operations {
         };
     }
 
-    private Denial denial(String f) {
-        return versioned && f.equals("put") ? Denial.MISMATCH : names.denial(f);
-    }
-
-    /// The field `output`; a number also if it was written as a text, where the operation answers one.
-    private @Nullable Object output(String f, Map<String, @Nullable Object> fields) {
+    /// Reads the response from `output`, or for a read from the object itself. The history decides later what the answer means.
+    Response response(long line, Map<String, @Nullable Object> object, Request request) {
+        Map<String, @Nullable Object> fields = object;
         Object output = fieldNames.first(fields, OUTPUT);
         if (output instanceof Map<?, ?> rust && rust.size() == 1 && rust.containsKey("Ok")) {
             output = rust.get("Ok");
         }
-        return output instanceof String text && fieldNames.matches(f, COUNTS)
-                ? FileClock.number(text)
-                : output;
-    }
-
-    /// Reads the response from `output`, or for a read from the object itself.
-    Response response(long line, Map<String, @Nullable Object> fields, Request request) {
-        Object output = output(request.f, fields);
-        if (zeros && fieldNames.matches(request.f, LOCKS) && output instanceof Long number) {
-            output = number != 0;
-        }
-        Map<String, @Nullable Object> answered =
-                output instanceof Map<?, ?> map ? FieldNames.plain(map) : Map.of();
-        Said said = said(line, answered, fields);
-        boolean refused = false;
-        if (said == Said.DONE && tells(request, output)) {
-            said = Said.status(output);
-            refused = "false".equalsIgnoreCase(String.valueOf(output));
+        if (output instanceof Map<?, ?> map && (versioned || isBesideValue(map, fields, request))) {
+            fields = new LinkedHashMap<>(object);
+            fields.values().remove(output);
+            fields.putAll(FieldNames.plain(map));
             output = null;
         }
-        if (said == Said.DONE && request.f.equals("cas") && foundOther(request.value, output)) {
+        Said said = status.said(fields);
+        Object error = status.error(fields);
+        if (Said.error(error) == Said.UNCLEAR) {
+            unclear.putIfAbsent(String.valueOf(error), line);
+        }
+        if (said == Said.DONE) {
+            Result answer =
+                    output == null
+                            ? beside(fields, request)
+                            : new Result.Value(withVersion(output, fields));
+            return new Response("ok", answer, null, false);
+        }
+        Denial denial =
+                versioned && request.f.equals("put")
+                        ? Denial.MISMATCH
+                        : vocabulary.denial(request.f);
+        if (said == Said.REFUSED
+                && status.unmet(fields)
+                && (denial == Denial.MISMATCH || denial == Denial.FALSE)) {
             said = Said.MISMATCH;
         }
-        // Without an argument, what a field holds is the answer.
-        boolean bare = request.value == null && !request.f.matches("delete|remove|release|unlock");
-        if (said != Said.DONE) {
-            Object error = error(answered, fields);
-            String why = error == null ? said.name().toLowerCase(Locale.ROOT) : error.toString();
-            boolean observed =
-                    refused
-                            || said == Said.MISMATCH
-                            || said == Said.ABSENT
-                            || Boolean.FALSE.equals(fieldNames.first(answered, COMPARED))
-                            || Boolean.FALSE.equals(fieldNames.first(fields, COMPARED));
-            return said == Said.UNKNOWN
-                    ? new Response("info", null, why, false)
-                    : denied(denial(request.f), said == Said.ABSENT, observed, bare, why);
-        }
-        boolean etcd = answered.containsKey("revision") && request.value instanceof Map;
-        // What a read found may itself be a map, as the accounts of a bank.
-        boolean found =
-                !answered.isEmpty()
-                        && (bare
-                                || (fieldNames.matches(request.f, LOCKS)
-                                        && fieldNames.has(answered, TOKEN)))
-                        && (written.contains(output)
-                                || answered.entrySet().stream().noneMatch(it -> known(it, VALUE)));
-        if (!(output instanceof Map) || etcd || found) {
-            Object value = output == null ? beside(fields, request) : output;
-            return new Response("ok", withVersion(value, fields), null, false);
-        }
-        findUnused(answered, VALUE);
-        Map<String, @Nullable Object> shows =
-                bare && !fieldNames.has(answered, VALUE) ? fields : answered;
-        return new Response("ok", withVersion(fieldNames.first(shows, VALUE), shows), null, false);
+        // The error must say the same as the fields together.
+        boolean agrees =
+                error != null && (said == Said.UNKNOWN || Said.error(error.toString()) == said);
+        String why = agrees ? String.valueOf(error) : said.name().toLowerCase(Locale.ROOT);
+        boolean observed =
+                denial == Denial.MISMATCH && (said == Said.MISMATCH || said == Said.ABSENT);
+        return new Response(
+                said == Said.UNKNOWN ? "info" : "fail", new Result.Unknown(), why, observed);
     }
 
-    /// Whether the output of a change says only whether it was done.
-    private boolean tells(Request request, @Nullable Object output) {
-        Denial denial = denial(request.f);
-        boolean word =
-                switch (output) {
-                    case String text -> true;
-                    case Boolean done -> denial != Denial.FALSE;
-                    // A status of HTTP, unless it may be a value.
-                    case Long status -> status / 100 == 4 || status / 100 == 5;
-                    case null, default -> false;
-                };
-        return word
-                && denial != Denial.NOTHING
-                && denial != Denial.UNKNOWN
-                && !(output instanceof Long && fieldNames.matches(request.f, COUNTS))
-                && !written.contains(output)
-                && !Objects.equals(output, request.value)
-                && Said.status(output) != Said.UNCLEAR;
-    }
-
-    /// The response of an operation that was not done.
-    ///
-    /// @param nothing whether there was nothing to do it with
-    /// @param observed whether its condition was not met
-    private Response denied(
-            Denial denial, boolean nothing, boolean observed, boolean bare, String why) {
-        boolean found =
-                switch (denial) {
-                    case NOTHING -> nothing;
-                    case UNKNOWN -> nothing && bare;
-                    case FALSE -> observed;
-                    case MISMATCH, NOT_DONE -> false;
-                };
-        return found
-                ? new Response("ok", denial == Denial.FALSE ? false : this.nothing, null, false)
-                : new Response("fail", null, why, observed && denial == Denial.MISMATCH);
-    }
-
-    /// Whether a compare-and-set answers 0 for false, or the other value that it found.
-    private boolean foundOther(@Nullable Object compared, @Nullable Object output) {
-        boolean other =
-                output instanceof Long number
-                        ? number == 0
-                        : written.contains(String.valueOf(output));
-        return other && compared instanceof List<?> pair && !pair.contains(output);
+    /// Whether a response has nothing but a status, and the value stands beside it.
+    private boolean isBesideValue(
+            Map<?, ?> response, Map<String, @Nullable Object> fields, Request request) {
+        return request.value == null
+                && fieldNames.first(fields, VALUE) != null
+                && FieldNames.plain(response).entrySet().stream()
+                        .allMatch(field -> status.knows(field.getKey(), field.getValue()));
     }
 
     /// The answer of an operation without an output.
-    private @Nullable Object beside(Map<String, @Nullable Object> fields, Request request) {
-        return switch (request.f) {
-            case "txn" -> request.value;
-            case "acquire", "lock" -> fieldNames.first(fields, TOKEN);
-            default ->
-                    fieldNames.has(fields, OUTPUT) || request.value != null
-                            ? null
-                            : fieldNames.first(fields, VALUE);
-        };
+    private Result beside(Map<String, @Nullable Object> fields, Request request) {
+        Map<String, @Nullable Object> rows = new LinkedHashMap<>(fields);
+        rows.keySet().removeIf(name -> !fieldNames.matches(name, ROWS));
+        Object token = fieldNames.first(fields, TOKEN);
+        if (request.f.equals("txn")) {
+            return new Result.Value(request.value);
+        }
+        if (fieldNames.matches(request.f, LOCKS) && token != null) {
+            return new Result.Value(Map.of("token", token));
+        }
+        Object value = request.value == null ? fieldNames.first(fields, VALUE) : null;
+        if (value != null && !fieldNames.has(fields, OUTPUT)) {
+            return new Result.Value(withVersion(value, fields));
+        }
+        if (Reply.usual(request.f) == Reply.TRUTH && saysItIsThere(fields)) {
+            return new Result.Value(true);
+        }
+        boolean counts = !rows.isEmpty() && vocabulary.denial(request.f) != Denial.NOTHING;
+        if (counts || fieldNames.first(rows, Wrappings.ROWS) instanceof List) {
+            return new Result.Value(rows);
+        }
+        return fieldNames.has(fields, OUTPUT) ? new Result.Value(null) : new Result.Unknown();
     }
 
-    /// What the fields say about the outcome. An error says more than a status.
-    private Said said(
-            long line,
-            Map<String, @Nullable Object> answered,
-            Map<String, @Nullable Object> fields) {
-        Said status = Said.DONE;
-        for (Map<String, @Nullable Object> part : List.of(answered, fields)) {
-            for (Map.Entry<String, @Nullable Object> field : part.entrySet()) {
-                Said one = said(field.getKey(), field.getValue());
-                if (one == Said.UNKNOWN) {
-                    return one;
-                }
-                status = status == Said.DONE && one != Said.UNCLEAR ? one : status;
-            }
-        }
-        Object error = error(answered, fields);
-        if (Said.error(error) == Said.UNCLEAR) {
-            unclear.putIfAbsent(String.valueOf(error), line);
-            return status == Said.DONE ? Said.UNKNOWN : status;
-        }
-        return error == null ? status : Said.error(error);
-    }
-
-    /// What the first field with an error says, but for those that say that there was none.
-    private @Nullable Object error(
-            Map<String, @Nullable Object> answered, Map<String, @Nullable Object> fields) {
-        return Stream.of(answered, fields)
-                .flatMap(part -> part.entrySet().stream())
-                .filter(field -> fieldNames.matches(field.getKey(), ERROR))
-                .map(Map.Entry::getValue)
-                .filter(error -> Said.error(error) != Said.DONE)
-                .findFirst()
-                .orElse(null);
-    }
-
-    /// What one field says about the outcome; unclear if that is not what it is for.
-    private Said said(String name, @Nullable Object value) {
-        if (!fieldNames.matches(name, STATUS)) {
-            return Said.flag(name, value);
-        }
-        boolean number = name.equals("outcome") || name.matches(".*(status|code).*");
-        // Fields such as `success` may be 1 or 0.
-        Said status = Said.status(value instanceof Long truth && !number ? truth != 0 : value);
-        if (status == Said.UNCLEAR) {
-            throw new HistoryFormatException(
-                    "the %s \"%s\" does not say whether the operation happened: write ok, fail, or info if nobody knows"
-                            .formatted(name, value));
-        }
-        return status;
+    /// As `HEAD` does by its status.
+    private boolean saysItIsThere(Map<String, @Nullable Object> fields) {
+        boolean found = Boolean.TRUE.equals(fieldNames.first(fields, "found|exists|present"));
+        boolean ok = Long.valueOf(200).equals(fieldNames.first(fields, "(http)?status(code)?"));
+        return found || (ok && !fieldNames.has(fields, OUTPUT));
     }
 
     /// Whether a field is one of these, or says what came of the operation.
     private boolean known(Map.Entry<String, @Nullable Object> field, String others) {
         String name = field.getKey();
         return fieldNames.matches(name, others)
-                || fieldNames.matches(name, ERROR)
-                || fieldNames.matches(name, STATUS)
-                || Said.flag(name, field.getValue()) != Said.UNCLEAR
+                || status.knows(name, field.getValue())
                 || (versioned && fieldNames.matches(name, VERSION));
     }
 

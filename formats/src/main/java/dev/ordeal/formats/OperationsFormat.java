@@ -1,6 +1,7 @@
 package dev.ordeal.formats;
 
 import dev.ordeal.checker.history.Beginning;
+import dev.ordeal.checker.history.FieldNames;
 import dev.ordeal.checker.history.FileClock;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryFormat;
@@ -49,13 +50,14 @@ record OperationsFormat(String name) implements HistoryFormat {
         Operations words = new Operations(how);
         JepsenEvents events =
                 new JepsenEvents(how.withSorted(false), FileClock.of(List.of(), null));
+        events.verbatim();
         List<Found> all = new ArrayList<>();
         List<Found> remarks = new ArrayList<>();
         JsonObjects.read(
                 file,
                 events::note,
                 (line, object) -> {
-                    Found one = new Found(line, FieldNames.plain(object));
+                    Found one = new Found(line, Envelope.withResult(FieldNames.plain(object)));
                     // A remark or a fault between the operations.
                     boolean isRemark =
                             !envelope.hasTimes(one.fields) && words.asksNothing(one.fields);

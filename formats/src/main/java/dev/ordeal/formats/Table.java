@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Reads a table (CSV) as JSON objects: each row is one on its own line, whose fields have the names in the first row. Cells are numbers where
-/// they look like one, and JSON where they are a list or an object.
+/// they look like one, and JSON where they are a list, an object, `true`, `false` or `null`.
 final class Table {
     /// The names of three or more columns.
     private static final Pattern NAMES =
@@ -148,7 +148,9 @@ final class Table {
             for (Map.Entry<String, String> field : fields.entrySet()) {
                 String cell = field.getValue();
                 json.writeFieldName(field.getKey());
-                if (NUMBER.matcher(cell).matches()) {
+                if (cell.matches("true|false|null")) {
+                    json.writeRawValue(cell);
+                } else if (NUMBER.matcher(cell).matches()) {
                     json.writeNumber(new BigDecimal(cell));
                 } else if (isJson(cell)) {
                     json.writeRawValue(cell);

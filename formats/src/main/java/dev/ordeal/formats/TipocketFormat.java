@@ -25,6 +25,7 @@ record TipocketFormat(String name) implements HistoryFormat {
     public History read(Path file, Import how) throws IOException {
         Operations words = new Operations(how);
         JepsenEvents events = new JepsenEvents(how, FileClock.of(file, how));
+        events.verbatim();
         Map<Object, Operations.Request> open = new HashMap<>();
         JsonObjects.read(
                 file,

@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,5 +75,25 @@ final class ClientFilesTest {
         write("a.jsonl", null, "x", 1_700_000_000_000L);
         write("b.jsonl", null, "x", 1_700_000_001_000L);
         assertThat(ClientFiles.in(folder)).hasSize(2);
+    }
+
+    @Test
+    void filesThatAreNamedAfterTheirClientsAreOneHistory() throws IOException {
+        Files.createDirectory(folder.resolve("client-1"));
+        write("client-1/history.jsonl", 0, "x", 1_000);
+        write("reader.jsonl", 0, "x", 100_000);
+        assertThat(Histories.read(folder).operations())
+                .extracting(Operation::process)
+                .containsExactly("0 of file 1", "0 of file 1", "0 of file 2", "0 of file 2");
+    }
+
+    @Test
+    void filesThatOnlyLookLikeOneHistoryAreNotJoinedButNoticed() throws IOException {
+        List<Path> files = List.of(folder.resolve("a.jsonl"), folder.resolve("b.jsonl"));
+        write("a.jsonl", 1, "x", 1_000);
+        write("b.jsonl", 2, "x", 100_000);
+        assertThat(ClientFiles.mayBelongTogether(files)).isTrue();
+        write("b.jsonl", 1, "x", 100_000);
+        assertThat(ClientFiles.mayBelongTogether(files)).isFalse();
     }
 }

@@ -168,4 +168,26 @@ final class KnownOperationsTest {
         String named = "'client':1,'op':'lock','value':'a'";
         assertThat(verdict("lock", named, "'client':1,'op':'unlock'")).isEqualTo("valid");
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'op':'get','status':0                              | valid",
+                "'op':'get','status':500,'error':'not found'        | valid",
+                "'op':'get','status':404,'error':'Request failed'   | violated",
+                "'op':'get','status':'error','error':'KeyError(7)'  | violated",
+                "'op':'get','rows':[{'v':'a'}],'rowCount':1         | valid",
+                "'op':'get','rows':[],'rowCount':0                  | violated",
+                "'op':'get','ret':'a'                               | valid",
+                "'op':'delete','ok':false                           | valid",
+                "'op':'delete','status':404                         | violated",
+                "'op':'delete','rowCount':0                         | violated",
+                "'op':'exists','key':'y','status':200               | violated",
+                "'op':'exists','key':'y','exists':true              | violated",
+            })
+    void theAnswerMayStandAmongTheOtherFields(String second, String verdict) throws IOException {
+        assertThat(verdict("kv", "'op':'put','value':'a','status':200", second)).isEqualTo(verdict);
+    }
 }

@@ -311,9 +311,9 @@ class OperationsTest {
                 """;
         History numbers = read(lines.formatted("\"result\":1", "\"result\":0"));
         assertThat(numbers.outcome(1)).isEqualTo(Outcome.FAILED);
-        assertThat(numbers.operation(0).result()).isEqualTo(new Result.Value(null));
+        assertThat(numbers.operation(0).result()).isEqualTo(new Result.Unknown());
         History tokens = read(lines.formatted("\"token\":1", "\"token\":2"));
-        assertThat(tokens.operation(1).result()).isEqualTo(new Result.Value(2L));
+        assertThat(tokens.operation(1).result()).isEqualTo(new Result.Value(Map.of("token", 2L)));
     }
 
     @Test

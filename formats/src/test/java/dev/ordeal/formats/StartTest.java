@@ -54,8 +54,18 @@ final class StartTest {
                                 "'op':'dequeue','key':'q','result':2",
                                 "'op':'dequeue','key':'q','result':null"))
                 .isEqualTo("valid");
-        assertThatThrownBy(() -> verdict("sequential kv from {\"a\": 1}", get.formatted("a", "1")))
-                .hasMessageContaining("must be linearizable");
+        String sequential = "sequential kv from {\"a\": 1, \"b\": 2}";
+        assertThat(
+                        verdict(
+                                sequential,
+                                get.formatted("a", "1"),
+                                get.formatted("b", "2"),
+                                get.formatted("c", "null")))
+                .isEqualTo("valid");
+        assertThat(verdict(sequential, get.formatted("b", "1"))).isEqualTo("violated");
+        assertThatThrownBy(() ->
+                        verdict("linearizable mutex from {\"a\": 1}", "'op':'acquire','key':'a'"))
+                .hasMessageContaining("cannot start with");
     }
 
     @Test

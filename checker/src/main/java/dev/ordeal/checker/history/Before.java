@@ -38,18 +38,20 @@ public final class Before extends HistoryCopy {
         return keys.stream().anyMatch(key -> names.contains(String.valueOf(history.value(key))));
     }
 
+    /// The name of an operation's key in a map of values; `absent` if the history has only one object.
+    public static String nameOfKey(History history, int i) {
+        return Objects.toString(history.key(i), "absent");
+    }
+
     /// The same history, in which a first client wrote these values.
     ///
     /// @param f the operation that writes; one that adds is repeated for each element of a list
     public static History written(
             History history, Map<String, @Nullable Object> values, String f, boolean adds) {
         Before before = new Before(history, values);
-        Map<String, Object> keys = new HashMap<>();
+        Map<String, @Nullable Object> keys = new HashMap<>();
         for (int i = 0; i < history.size(); i++) {
-            Object key = history.key(i);
-            if (key != null) {
-                keys.putIfAbsent(String.valueOf(key), key);
-            }
+            keys.putIfAbsent(nameOfKey(history, i), history.key(i));
         }
         long now = history.size() == 0 ? 0 : history.invokedNanos(0);
         values.forEach((name, value) -> {

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +21,15 @@ public final class ClientFiles {
     /// So many operations of a file show whether it belongs to others.
     private static final int ENOUGH = 20_000;
 
+    private static final int ENOUGH_FILES = 4;
+
     /// Seconds since 1970 have so many digits. Times with fewer may count from the beginning of each file.
     private static final int DIGITS_SINCE_1970 = 10;
+
+    /// What the file or folder of one client is called.
+    private static final Pattern OF_A_CLIENT =
+            Pattern.compile(
+                    "(?i)(.*[^a-z])?((client|worker|thread|process|proc|vu|session)[-_. ]?\\d+|(writer|reader|producer|consumer)s?)([^a-z].*)?");
 
     private ClientFiles() {}
 
@@ -37,31 +46,88 @@ public final class ClientFiles {
                             .map(path -> path.resolve("operations.json"))
                             .filter(Files::isRegularFile)
                             .toList();
-            return etcd.isEmpty() ? together(all) : etcd;
+            return etcd.isEmpty() ? together(folder, histories(all)) : etcd;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /// The histories among these files, if each has clients of its own, and they used the same keys at the same time.
-    private static List<Path> together(List<Path> all) {
+    /// The histories among these files, and in the folders that are named after clients.
+    private static List<Path> histories(List<Path> all) throws IOException {
         List<Path> files = new ArrayList<>();
-        List<Clients> seen = new ArrayList<>();
         for (Path file : all) {
-            boolean hidden = file.getFileName().toString().startsWith(".");
-            if (hidden || !Files.isRegularFile(file) || Histories.recognized(file).isEmpty()) {
-                continue;
+            String name = file.getFileName().toString();
+            if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
+                    && OF_A_CLIENT.matcher(name).matches()) {
+                try (Stream<Path> inner = Files.list(file)) {
+                    inner.sorted().filter(ClientFiles::isHistory).forEach(files::add);
+                }
+            } else if (isHistory(file)) {
+                files.add(file);
             }
+        }
+        return files;
+    }
+
+    private static boolean isHistory(Path file) {
+        return !file.getFileName().toString().startsWith(".")
+                && Files.isRegularFile(file)
+                && Histories.recognized(file).isPresent();
+    }
+
+    /// These files if they are one history: each has clients of its own, and they used the same keys at the same time, or are named after
+    /// their clients. Otherwise none.
+    private static List<Path> together(Path folder, List<Path> files) {
+        boolean named =
+                files.stream()
+                        .allMatch(file ->
+                                OF_A_CLIENT.matcher(folder.relativize(file).toString()).matches());
+        List<Clients> seen = new ArrayList<>();
+        for (Path file : files.size() < 2 ? List.<Path>of() : files) {
             Clients clients = Clients.of(file);
-            if (clients == null || seen.stream().anyMatch(clients::mayBeOf)) {
+            if (clients == null
+                    || seen.stream().anyMatch(other -> clients.isApartFrom(other, named))) {
                 return List.of();
             }
-            files.add(file);
             seen.add(clients);
         }
         boolean together =
-                seen.stream().allMatch(one -> seen.stream().anyMatch(other -> one.meets(other)));
-        return together ? files : List.of();
+                named || seen.stream().allMatch(one -> seen.stream().anyMatch(one::meets));
+        return together && !seen.isEmpty() ? files : List.of();
+    }
+
+    /// Whether files that are judged one by one may be parts of one history: they share keys, and have clients of their own, or one each.
+    public static boolean mayBelongTogether(List<Path> files) {
+        boolean named =
+                files.stream()
+                        .allMatch(file ->
+                                OF_A_CLIENT.matcher(file.getFileName().toString()).matches());
+        List<Clients> seen = new ArrayList<>();
+        for (Path file : files.subList(0, Math.min(files.size(), ENOUGH_FILES))) {
+            Clients clients = Clients.of(file);
+            if (clients == null
+                    || seen.stream().anyMatch(other -> clients.isApartFrom(other, named))) {
+                return false;
+            }
+            seen.add(clients);
+        }
+        return seen.size() > 1
+                && seen.stream()
+                        .skip(1)
+                        .anyMatch(other -> !Collections.disjoint(seen.getFirst().keys, other.keys));
+    }
+
+    /// Whether several files have the same name for their clients, or none.
+    static boolean repeatNames(List<Path> files) {
+        Set<Object> names = new HashSet<>();
+        for (Path file : files) {
+            Clients clients = Clients.of(file);
+            if (clients != null
+                    && (clients.names.isEmpty() || !clients.names.stream().allMatch(names::add))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The clients and keys of a file, and from when to when it goes.
@@ -77,7 +143,7 @@ public final class ClientFiles {
                         ForeignFormats.Origin origin = origins.apply(object);
                         Object client = origin.client();
                         Object time = origin.time();
-                        if (client != null) {
+                        if (client != null && !Histories.isNemesis(client.toString())) {
                             names.add(String.valueOf(client));
                         }
                         keys.add(String.valueOf(origin.key()));
@@ -101,11 +167,18 @@ public final class ClientFiles {
                     : new Clients(names, keys, Collections.min(times), Collections.max(times));
         }
 
-        /// Whether both files have the same clients, and so are histories of their own. Without names, only a common clock tells.
-        boolean mayBeOf(Clients other) {
-            return (names.isEmpty() || other.names.isEmpty())
-                    ? first.precision() - first.scale() < DIGITS_SINCE_1970
-                    : !Collections.disjoint(names, other.names);
+        /// Whether both files have the same clients, and so are histories of their own. A program that is one client may have no name
+        /// for itself, or the same each time: then only a common clock tells, or the names of the files.
+        boolean isApartFrom(Clients other, boolean named) {
+            boolean nameless = names.isEmpty() || other.names.isEmpty();
+            if (!nameless && Collections.disjoint(names, other.names)) {
+                return false;
+            }
+            boolean single = names.size() < 2 && other.names.size() < 2;
+            boolean since1970 = first.precision() - first.scale() >= DIGITS_SINCE_1970;
+            // Copies of one history begin at the very same time.
+            boolean oneClock = since1970 && (nameless || first.compareTo(other.first) != 0);
+            return !(single || nameless) || !(named || oneClock);
         }
 
         boolean meets(Clients other) {

@@ -13,6 +13,11 @@ public enum Denial {
     /// It is for a model of somebody else to decide.
     UNKNOWN;
 
+    /// Whether its answers may be any value, also `false`.
+    boolean asksOrUnknown() {
+        return this == NOTHING || this == UNKNOWN;
+    }
+
     /// For an operation of which only the name is known.
     public static Denial usual(String f) {
         return switch (f) {
@@ -20,7 +25,7 @@ public enum Denial {
             case "peek", "size", "len", "is-empty", "generate" -> NOTHING;
             case "cas" -> MISMATCH;
             case "write", "put", "set", "append", "delete", "increment", "decrement" -> NOT_DONE;
-            case "enqueue", "push", "insert", "send", "ack", "nack", "transfer" -> NOT_DONE;
+            case "enqueue", "push", "insert", "send", "ack", "nack", "transfer", "txn" -> NOT_DONE;
             case "acquire", "lock", "release", "unlock", "refresh", "renew" -> NOT_DONE;
             default -> UNKNOWN;
         };

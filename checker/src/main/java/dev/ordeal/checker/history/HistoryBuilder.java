@@ -3,7 +3,7 @@ package dev.ordeal.checker.history;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Builds a [History] event by event. It refuses two open calls of a process, a return without a call, and time that goes
@@ -31,9 +31,12 @@ public final class HistoryBuilder {
         /// The name of the model that will judge it, if the reader knows that.
         String model = "";
 
-        /// Operations of which a word such as "not found" says that there was nothing, and what their answer then is.
-        Set<String> reads = Set.of();
+        Vocabulary vocabulary = Vocabulary.NONE;
 
+        /// Whether answers are as a client of somebody else printed them, whatever model judges them.
+        boolean verbatim;
+
+        /// The answer for a missing key.
         @Nullable Object nothing;
 
         /// Whether the times are real.
@@ -67,6 +70,13 @@ public final class HistoryBuilder {
 
         /// Versions plus one, so that 0 means none.
         long[] version = new long[0];
+
+        /// Says which model will judge the history.
+        void readFor(Import how) {
+            model = how.model();
+            vocabulary = how.vocabulary();
+            nothing = how.nothing();
+        }
 
         void resize(int capacity) {
             process = Arrays.copyOf(process, capacity);
@@ -325,14 +335,39 @@ public final class HistoryBuilder {
 
     /// The finished history. Calls that are still open have an unknown outcome.
     public History build() {
+        separate();
+        Answers.read(this).forEach(this::note);
+        forgetReturns();
         Spellings.unify(columns).forEach(this::note);
-        if (columns.model.equals("counter")) {
+        if (columns.vocabulary.operations().containsKey(Sums.ADDS_AND_GETS)) {
             Sums.find(columns);
         }
         if (columns.model.endsWith("lock")) {
             Owners.name(columns);
         }
         return Drains.asDequeues(finished(Math.max(0, nowNanos)));
+    }
+
+    /// Takes the ranks from the returns of operations whose outcome turned out to be unknown.
+    private void forgetReturns() {
+        int[] gone =
+                IntStream.range(0, columns.size)
+                        .filter(i -> columns.outcome[i] == UNKNOWN)
+                        .map(i -> columns.returnRank[i])
+                        .filter(rank -> rank != History.NEVER)
+                        .sorted()
+                        .toArray();
+        for (int i = 0; i < columns.size && gone.length > 0; i++) {
+            columns.invokeRank[i] += Arrays.binarySearch(gone, columns.invokeRank[i]) + 1;
+            if (columns.outcome[i] == UNKNOWN) {
+                columns.returned[i] = Operation.NEVER;
+                columns.returnRank[i] = History.NEVER;
+            } else {
+                // The search answers minus one, less the number of smaller ranks.
+                columns.returnRank[i] += Arrays.binarySearch(gone, columns.returnRank[i]) + 1;
+            }
+        }
+        columns.ranks -= gone.length;
     }
 
     History finished(long endNanos) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +30,11 @@ final class HistoryLines {
         int key = Values.NONE;
         int value = Values.NONE;
 
+        /// What a return has beside its value: the answer, and a status of HTTP.
+        int result = Values.NONE;
+
+        int status = Values.NONE;
+
         /// The value of a line of the nemesis.
         @Nullable Object details;
 
@@ -56,6 +62,7 @@ final class HistoryLines {
     private final boolean own;
 
     private final int mismatch = names.ofText("mismatch");
+    private final Map<Integer, Said> errors = new HashMap<>();
     private boolean nils;
     private long events;
     private long latest = Line.NO_TIME;
@@ -93,6 +100,9 @@ final class HistoryLines {
             builder.nemesis(NemesisCodec.read(time, f, details(line.details)));
             return;
         }
+        if (!invokes) {
+            readAnswer(line, type, f);
+        }
         if (how.tuples() && (own ? line.value > Values.ABSENT : values.isList(line.value))) {
             if (!values.isList(line.value) || values.listSize(line.value) != 2) {
                 throw new HistoryFormatException(
@@ -124,6 +134,37 @@ final class HistoryLines {
         }
     }
 
+    /// Puts what a return has in other fields where [Answers] looks for it.
+    private void readAnswer(Line line, String type, String f) {
+        if (line.result == Values.NONE && line.status == Values.NONE) {
+            return;
+        }
+        Reply reply = how.vocabulary().replies().getOrDefault(f, Reply.OWN);
+        boolean reads = reply != Reply.OWN && reply != Reply.STEPS && !how.tuples();
+        if (!reads && line.result != Values.NONE) {
+            unused.add("result");
+        } else if (line.result > Values.ABSENT || line.value == Values.NONE) {
+            line.value = line.result;
+        }
+        if (line.status == Values.NONE) {
+            return;
+        }
+        if (!reads || !values.isLong(line.status)) {
+            unused.add("status");
+        } else if (type.equals("ok")) {
+            int status = values.ofText("status");
+            line.value =
+                    values.ofMap(
+                            line.value == Values.NONE
+                                    ? new int[] {status, line.status}
+                                    : new int[] {
+                                        status, line.status, values.ofText("result"), line.value
+                                    });
+        } else if (Said.status(values.get(line.status)) == Said.ABSENT) {
+            line.error = names.ofText("not found");
+        }
+    }
+
     /// The details of a nemesis event; a value that is not a map is under `value`.
     private static Map<String, @Nullable Object> details(@Nullable Object value) {
         Map<String, @Nullable Object> details = new LinkedHashMap<>();
@@ -147,6 +188,14 @@ final class HistoryLines {
     /// The meaning of Jepsen's `nil`. A written nil will be read as absent, but there must be a value.
     private int nil(Line line, String type, String f) {
         if (type.equals("ok")) {
+            Reply reply = how.vocabulary().replies().get(f);
+            if (line.value == Values.NONE
+                    && reply != null
+                    && !reply.shows()
+                    && reply != Reply.OWN) {
+                // A change may answer nothing, which is not nil.
+                return Values.NONE;
+            }
             nils |= READS.contains(f);
             return how.nilIsUnknown() ? Values.NONE : Values.ABSENT;
         }
@@ -206,7 +255,8 @@ final class HistoryLines {
                 switch (type) {
                     case "ok" -> HistoryBuilder.OK;
                     case "fail" -> observed ? HistoryBuilder.OBSERVED : HistoryBuilder.FAILED;
-                    case "info" -> HistoryBuilder.UNKNOWN;
+                    case "info" ->
+                            foundNothing(line, f) ? HistoryBuilder.FAILED : HistoryBuilder.UNKNOWN;
                     default ->
                             throw new HistoryFormatException(
                                     "type \"" + type + "\" is none of invoke, ok, fail, info");
@@ -227,6 +277,16 @@ final class HistoryLines {
         return operation;
     }
 
+    /// Whether a read ended with an error that is an answer, as where clients record every exception as unknown.
+    private boolean foundNothing(Line line, String f) {
+        return line.error >= 0
+                && !columns.verbatim
+                && READS.contains(f)
+                && how.vocabulary().replies().containsKey(f)
+                && errors.computeIfAbsent(line.error, error -> Said.error(names.get(error)))
+                        == Said.ABSENT;
+    }
+
     /// Whether a failure says that the operation found another value than it expected.
     private boolean observes(Line line, String f) {
         return (f.equals("cas") || f.equals("declare"))
@@ -245,9 +305,7 @@ final class HistoryLines {
             builder.note("a read of nil was taken as " + meaning);
         }
         operations.notes().forEach(builder::note);
-        columns.model = how.model();
-        columns.reads = how.vocabulary().asking();
-        columns.nothing = how.nothing();
+        columns.readFor(how);
         if (coarse) {
             builder.noteCoarseTimes();
         }

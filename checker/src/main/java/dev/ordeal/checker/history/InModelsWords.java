@@ -19,9 +19,7 @@ public final class InModelsWords extends HistoryCopy {
         for (int rank = 0; rank < operationAt.length; rank++) {
             words.event(rank, operationAt[rank]);
         }
-        words.copy.columns.model = how.model();
-        words.copy.columns.reads = how.vocabulary().asking();
-        words.copy.columns.nothing = how.nothing();
+        words.copy.columns.readFor(how);
         return words.built();
     }
 

@@ -15,7 +15,7 @@ public final class JepsenEvents {
     /// The fields that are used, and others that Jepsen writes.
     private static final Set<String> FIELDS =
             Set.of(
-                    "type,process,f,value,time,index,key,error,node,command,version,observed,exception,debug,final?"
+                    "type,process,f,value,result,status,time,index,key,error,node,command,version,observed,exception,debug,final?"
                             .split(",", -1));
 
     private final HistoryLines lines;
@@ -94,6 +94,12 @@ public final class JepsenEvents {
             line.process = builder.columns.processes.of(process);
             line.key = key == null ? Values.NONE : builder.values().of(key);
             line.value = operation.containsKey("value") ? builder.values().of(value) : Values.NONE;
+            line.result =
+                    operation.containsKey("result")
+                            ? builder.values().of(operation.get("result"))
+                            : Values.NONE;
+            Object status = operation.get("status");
+            line.status = status == null ? Values.NONE : builder.values().of(status);
             line.observed = Boolean.TRUE.equals(operation.get("observed"));
             line.command = operation.get("command") instanceof String command ? command : null;
             Object error = operation.get("error");
@@ -150,6 +156,11 @@ public final class JepsenEvents {
     private static HistoryFormatException missing(String field) {
         return new HistoryFormatException(
                 "has no :" + field + ": every operation needs process, type, f and value");
+    }
+
+    /// Says that answers are as a client printed them, so that words and wrappings are read also where the model is unknown.
+    public void verbatim() {
+        builder.columns.verbatim = true;
     }
 
     public void note(String note) {

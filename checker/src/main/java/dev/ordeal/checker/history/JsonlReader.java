@@ -19,7 +19,7 @@ import java.util.Set;
 final class JsonlReader {
     /// Fields that may be `null`, as if they were not there.
     private static final Set<String> OPTIONAL =
-            Set.of("key", "error", "node", "command", "version", "observed");
+            Set.of("key", "error", "node", "command", "version", "observed", "status");
 
     private final JsonParser json;
     private final HistoryLines lines;
@@ -128,6 +128,8 @@ final class JsonlReader {
                     line.value = value();
                 }
             }
+            case "result" -> line.result = value();
+            case "status" -> line.status = value();
             case "error" ->
                     line.error = columns.names.ofText(String.valueOf(JsonObjects.value(json)));
             case "node" -> line.node = name(field);

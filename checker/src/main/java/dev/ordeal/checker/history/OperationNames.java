@@ -71,12 +71,6 @@ public final class OperationNames {
                         .formatted(number));
     }
 
-    /// What it means if the operation with this name, which is the model's, was denied.
-    public Denial denial(String f) {
-        Denial own = vocabulary.operations().get(f);
-        return own == null ? Denial.usual(f) : own;
-    }
-
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
         others.forEach((f, name) -> notes.add(f + " was taken for " + name));

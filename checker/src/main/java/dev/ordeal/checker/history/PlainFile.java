@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.airlift.compress.MalformedInputException;
 import io.airlift.compress.zstd.ZstdInputStream;
 import java.io.BufferedReader;
@@ -22,9 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 
 /// A file in UTF-8 without compression, as the readers need it: the file itself, or an unpacked or converted copy (gzip, zstd,
 /// UTF-16), or the [files of several clients][ClientFiles] one after the other. Closing it deletes the copy.
@@ -111,15 +115,45 @@ record PlainFile(Path path, boolean copied) implements AutoCloseable {
     }
 
     static PlainFile joined(List<Path> files) throws IOException {
+        boolean renames = ClientFiles.repeatNames(files);
         return copy(out -> {
             for (Path file : files) {
                 try (PlainFile part = of(file);
                         PlainFile objects = part.asObjects()) {
-                    Files.copy(objects.path, out);
+                    if (renames) {
+                        writeAs("file " + (files.indexOf(file) + 1), objects.path, out);
+                    } else {
+                        Files.copy(objects.path, out);
+                    }
                     out.write('\n');
                 }
             }
         });
+    }
+
+    /// Copies the objects of a file, with a name for its client that no other file has.
+    private static void writeAs(String name, Path file, OutputStream out) throws IOException {
+        ObjectMapper json = new ObjectMapper();
+        var origins = Formats.FOREIGN.origins();
+        JsonObjects.read(
+                file,
+                cutOff -> {},
+                (line, object) -> {
+                    Object client = origins.apply(object).client();
+                    // Of several fields that name a client, the first counts.
+                    Map<String, @Nullable Object> named = new LinkedHashMap<>();
+                    if (client == null || !Histories.isNemesis(client.toString())) {
+                        named.put("process", client == null ? name : client + " of " + name);
+                    }
+                    object.forEach(named::putIfAbsent);
+                    try {
+                        out.write(
+                                (json.writeValueAsString(named) + "\n")
+                                        .getBytes(StandardCharsets.UTF_8));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
     }
 
     /// The rows of a table as JSON objects, or the same file.

@@ -140,6 +140,7 @@ final class Spellings {
             }
         }
         Arrays.sort(writes, 0, writeCount);
+        Set<String> reading = columns.vocabulary.asking();
         for (int i = 0; i < columns.size; i++) {
             String f = f(i);
             if (accounts) {
@@ -149,7 +150,7 @@ final class Spellings {
                 columns.argument[i] = steps.replaced(columns.argument[i], 0, this::asSum);
             }
             if (!accounts && !COUNTS.contains(f)) {
-                boolean reads = columns.reads.contains(f);
+                boolean reads = reading.contains(f);
                 columns.result[i] =
                         steps.replaced(
                                 columns.result[i],

@@ -6,7 +6,7 @@ import java.util.List;
 /// Finds out whether the additions to a counter answer the new number. If they do, they are `add-and-get`. Many clients repeat the argument
 /// instead, and databases answer how many rows were changed, which is 1.
 final class Sums {
-    private static final String ADDS_AND_GETS = "add-and-get";
+    static final String ADDS_AND_GETS = "add-and-get";
     private static final String DECREMENT = "decrement";
     private static final List<String> ADDS = List.of("add", "increment", DECREMENT);
 

@@ -314,6 +314,11 @@ public final class Values {
         return at;
     }
 
+    /// The length of a text.
+    int bytes(int text) {
+        return offsets[text + 1] - offsets[text] - 1;
+    }
+
     boolean isFalse(int number) {
         return number >= 0 && bytes[offsets[number]] == TAG_FALSE;
     }

@@ -11,13 +11,22 @@ import java.util.Set;
 ///
 /// @param operations by their names: what it means if one was denied
 /// @param synonyms what people also call an operation, and its name in the model
-public record Vocabulary(Map<String, Denial> operations, Map<String, String> synonyms) {
+/// @param replies by the names of operations: what they answer. The answers of others reach the model as they are
+public record Vocabulary(
+        Map<String, Denial> operations, Map<String, String> synonyms, Map<String, Reply> replies) {
     /// Nothing is known of the model, so names are left as they are.
-    public static final Vocabulary NONE = new Vocabulary(Map.of(), Map.of());
+    public static final Vocabulary NONE = new Vocabulary(Map.of(), Map.of(), Map.of());
 
     public Vocabulary {
         operations = Map.copyOf(operations);
         synonyms = Map.copyOf(synonyms);
+        replies = Map.copyOf(replies);
+    }
+
+    /// What it means if the operation with this name, which is the model's, was denied.
+    public Denial denial(String f) {
+        Denial own = operations.get(f);
+        return own == null ? Denial.usual(f) : own;
     }
 
     /// The model's name for an operation, which a file may also write as `compareAndSet` or `COMPARE_AND_SET`. Empty if it has none.

@@ -1,5 +1,7 @@
 package dev.ordeal.checker.model;
 
+import dev.ordeal.checker.history.Reply;
+import dev.ordeal.checker.history.Vocabulary;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,7 @@ final class Also {
     static final String WRITE = "write: put set store save update assign";
     static final String PUT = "put: set store save update insert upsert post assign";
     static final String DELETE = "delete: del remove rm erase unset";
+    static final String EXISTS = "exists: exist has has-key contains contains-key head";
     static final String CAS =
             "cas: compare-and-set compare-and-swap compare-and-exchange check-and-set";
     static final String INCREMENT = "increment: incr inc incrby";
@@ -37,5 +40,13 @@ final class Also {
             }
         }
         return names;
+    }
+
+    /// The same words, where operations answer what is usual for their names, or what these lines say: `"ELEMENTS: read"`.
+    static Vocabulary withReplies(Vocabulary words, String... unusual) {
+        Map<String, Reply> replies = new HashMap<>();
+        words.operations().keySet().forEach(f -> replies.put(f, Reply.usual(f)));
+        names(List.of(unusual)).forEach((f, reply) -> replies.put(f, Reply.valueOf(reply)));
+        return new Vocabulary(words.operations(), words.synonyms(), replies);
     }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.checker.model;
 import static dev.ordeal.checker.model.OwnModel.only;
 
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.history.Vocabulary;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,11 @@ public record AppendList(String name, String append, String read) implements Mod
                 ? Also.names(
                         List.of("append: add push rpush push-back", "read: get list lrange all"))
                 : Map.of();
+    }
+
+    @Override
+    public Vocabulary vocabulary() {
+        return Also.withReplies(Model.super.vocabulary(), "ELEMENTS: " + read);
     }
 
     @Override

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 @Knows(
         writes = "transfer write",
         takes = "read",
-        also = {"read: get balances", "transfer: move pay"})
+        also = {"read: get balances", "transfer: move pay"},
+        replies = "ENTRIES: read")
 public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.Accounts> {
     /// The amounts by account: balances, or if these are not known, only the changes by transfers so far.
     public record Accounts(boolean known, Map<String, Long> amounts) implements SharedState {

@@ -10,7 +10,8 @@ import java.util.Optional;
         reads = "peek size is-empty",
         takes = "dequeue poll",
         refusable = "enqueue offer",
-        also = {Also.ENQUEUE, Also.DEQUEUE, Also.PEEK, Also.SIZE})
+        also = {Also.ENQUEUE, Also.DEQUEUE, Also.PEEK, Also.SIZE},
+        replies = "SUCCESS: enqueue")
 public record BoundedQueue(String name, long capacity) implements OwnModel<List<Object>> {
     private Queue unbounded() {
         return new Queue(name, Queue.Discipline.FIFO);

@@ -22,6 +22,9 @@ interface Cell extends OwnModel<Object> {
             case "get", "read" -> only(call.couldAnswer(state, this::holds), state);
             case "put", "write" -> Optional.of(call.argument());
             case "cas" -> OwnModel.cas(state, call, this::holds);
+            case "exists" -> only(call.couldAnswer(!state.equals(deleted())), state);
+            case "delete-if-present" -> only(call.couldAnswer(!state.equals(deleted())), deleted());
+            case "get-and-delete" -> only(call.couldAnswer(state, this::holds), deleted());
             default -> changed(state, call);
         };
     }
@@ -60,10 +63,10 @@ interface Cell extends OwnModel<Object> {
     @Override
     default boolean rescues(Call call, Call goal) {
         return switch (call.f()) {
-            case "get", "read", "append" -> false;
+            case "get", "read", "exists", "append" -> false;
             case "put", "write" -> leadsTo(call.argument(), goal);
             case "cas" -> call.mayHaveHappened() && leadsTo(call.replacement(), goal);
-            case "delete" -> leadsTo(deleted(), goal);
+            case "delete", "delete-if-present", "get-and-delete" -> leadsTo(deleted(), goal);
             default -> true;
         };
     }

@@ -16,7 +16,8 @@ import java.util.Optional;
             "increment: incr inc incrby",
             "decrement: decr dec decrby subtract",
             "add-and-get: increment-and-get"
-        })
+        },
+        replies = "NUMBER: read")
 public record Counter(String name, Long initial) implements OwnModel<Long> {
     public Counter(String name) {
         this(name, 0L);

@@ -5,7 +5,7 @@ import static dev.ordeal.checker.model.OwnModel.only;
 import java.util.Optional;
 
 /// A list with `declare` and `read`. It is initially absent. The first `declare` sets it, and later ones are refused as a mismatch.
-@Knows(reads = "read", refusable = "declare")
+@Knows(reads = "read", refusable = "declare", replies = "ELEMENTS: read")
 public record DeclaredList(String name) implements OwnModel<Object> {
     @Override
     public Object initial() {

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
         writes = "put write delete-range txn leaseRevoke",
         changes = "delete leaseGrant defragment compact",
         refusable = "cas",
-        also = {Also.PUT, Also.DELETE, Also.CAS})
+        also = {Also.PUT, Also.DELETE, Also.CAS},
+        replies = "OWN: get read put write delete cas txn")
 public record EtcdStore(String name) implements OwnModel<EtcdStore.Store> {
     /// The value of a key, the revision of its last change, the number of its changes since it was created, and its lease or 0.
     public record Entry(Object value, long modified, long version, long lease) {}

@@ -10,7 +10,8 @@ import java.util.Optional;
         reads = "read",
         writes = "write swap get-and-set",
         refusable = "cas",
-        also = {Also.READ, Also.CAS, "write: put set", "get-and-set: getset exchange"})
+        also = {Also.READ, Also.CAS, "write: put set", "get-and-set: getset exchange"},
+        replies = "VALUE: write")
 public record GetAndSet(String name, Object initial) implements OwnModel<Object> {
     @Override
     public Optional<Model<?>> startingWith(Object value, String named) {

@@ -7,13 +7,15 @@ import java.util.Set;
 
 /// One key of a key/value store: `get`, `put`, `append` (to the text), `delete`, `cas`, `increment`, `decrement`; also `read`
 /// and `write`. `put-if-absent` answers what was there, or whether it took effect; `compare-and-delete` deletes only its argument.
+/// `exists` and `delete-if-present` answer whether the key had a value, and `get-and-delete` answers the value.
 ///
 /// `increment` adds its argument (by default 1) to a whole number and returns the sum; an absent key counts as 0. The sum is [Computed]:
 /// it may come back as a number or as a text, whatever was written before.
 ///
 /// @param initial the value of a key before its first write; the empty text for stores that have no absent keys
 @Knows(
-        reads = "get read",
+        reads = "get read exists",
+        takes = "get-and-delete delete-if-present",
         writes = "put write append",
         changes = "delete increment decrement",
         refusable = "cas put-if-absent compare-and-delete",
@@ -21,6 +23,8 @@ import java.util.Set;
             Also.GET,
             Also.PUT,
             Also.DELETE,
+            Also.EXISTS,
+            "get-and-delete: getdel",
             Also.CAS,
             Also.INCREMENT,
             Also.DECREMENT,

@@ -35,4 +35,7 @@ import java.lang.annotation.Target;
 
     /// What people also call these operations: `"put: set store"`.
     String[] also() default {};
+
+    /// What operations answer, where that is not [usual][dev.ordeal.checker.history.Reply#usual] for their names: `"ELEMENTS: read"`.
+    String[] replies() default {};
 }

@@ -12,11 +12,20 @@ import java.util.stream.Stream;
 ///
 /// An operation that does not fit the kind of the value has no effect, and its failure is no observation.
 @Knows(
-        reads = "read",
+        reads = "read exists",
+        takes = "get-and-delete delete-if-present",
         writes = "write append",
         changes = "delete increment",
         refusable = "cas",
-        also = {Also.READ, Also.WRITE, Also.DELETE, Also.CAS, Also.INCREMENT, "append: rpush push"})
+        also = {
+            Also.READ,
+            Also.WRITE,
+            Also.DELETE,
+            Also.EXISTS,
+            Also.CAS,
+            Also.INCREMENT,
+            "append: rpush push"
+        })
 public record ListsAndTexts(String name) implements Cell {
     @Override
     public Object initial() {

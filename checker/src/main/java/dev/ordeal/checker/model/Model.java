@@ -47,7 +47,7 @@ public interface Model<S> {
     default Vocabulary vocabulary() {
         Map<String, Denial> denials = new HashMap<>();
         operations().forEach(kind -> denials.put(kind.f(), kind.denial()));
-        return new Vocabulary(denials, synonyms());
+        return new Vocabulary(denials, synonyms(), Map.of());
     }
 
     /// Whether a call never changes any state, whatever its response: a read, or a compare-and-set that did not match. The search

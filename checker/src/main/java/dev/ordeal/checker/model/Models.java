@@ -5,13 +5,19 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.history.Values;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// Finds our models by name. `register from 0` is a register whose initial value is 0.
 public final class Models {
     /// Separates the name of a model from its initial value.
     public static final String FROM = " from ";
+
+    /// After [#FROM], says that a map has the initial value of each key.
+    public static final String KEYS = "keys ";
 
     private static final ObjectMapper JSON =
             new ObjectMapper()
@@ -68,8 +74,19 @@ public final class Models {
         if (from < 0) {
             return known;
         }
-        Object start = typed(name.substring(from + FROM.length()));
+        String value = name.substring(from + FROM.length());
+        if (value.startsWith(KEYS)
+                && typed(value.substring(KEYS.length())) instanceof Map<?, ?> keys) {
+            return known.flatMap(model -> StartingByKey.of(name, model, keys));
+        }
+        Object start = typed(value);
         return known.flatMap(model -> model.startingWith(start, name));
+    }
+
+    /// The operation that adds an element to a collection, or a number to a counter; empty for other models.
+    public static Optional<String> adding(Model<?> model) {
+        Set<String> known = model.vocabulary().operations().keySet();
+        return Stream.of("add", "enqueue", "append").filter(known::contains).findFirst();
     }
 
     /// A value as users type it: JSON, or a text without quotes.

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 @Knows(
         reads = "read",
         writes = "write txn",
-        also = {Also.READ, Also.WRITE, "txn: transaction tx"})
+        also = {Also.READ, Also.WRITE, "txn: transaction tx"},
+        replies = "ENTRIES: read")
 public record MultiRegister(String name, Map<Object, Object> initial)
         implements OwnModel<Map<Object, Object>> {
     public MultiRegister {

@@ -1,6 +1,7 @@
 package dev.ordeal.checker.model;
 
 import dev.ordeal.checker.history.Denial;
+import dev.ordeal.checker.history.Vocabulary;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,12 @@ interface OwnModel<S> extends Model<S> {
     @Override
     default Map<String, String> synonyms() {
         return Also.names(List.of(getClass().getAnnotation(Knows.class).also()));
+    }
+
+    @Override
+    default Vocabulary vocabulary() {
+        return Also.withReplies(
+                Model.super.vocabulary(), getClass().getAnnotation(Knows.class).replies());
     }
 
     private static Stream<OperationKind> kinds(String names, boolean needsValue, Denial denial) {

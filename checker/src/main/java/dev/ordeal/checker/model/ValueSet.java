@@ -20,7 +20,8 @@ import java.util.Set;
             "contains: has exists includes is-member sismember",
             "add: insert put sadd",
             "remove: delete del rm srem discard"
-        })
+        },
+        replies = {"ELEMENTS: read", "SUCCESS: add"})
 public record ValueSet(String name) implements OwnModel<Set<Object>> {
     @Override
     public Set<Object> initial() {

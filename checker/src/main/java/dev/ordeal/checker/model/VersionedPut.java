@@ -14,7 +14,8 @@ import java.util.Optional;
 @Knows(
         reads = "get",
         refusable = "put",
-        also = {Also.GET, Also.PUT})
+        also = {Also.GET, Also.PUT},
+        replies = "OWN: put")
 public record VersionedPut(String name) implements OwnModel<VersionedPut.Held> {
     private static final Held MISSING = new Held(Absent.ABSENT, 0);
 

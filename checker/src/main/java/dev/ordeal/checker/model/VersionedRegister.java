@@ -14,7 +14,8 @@ import java.util.Optional;
         writes = "write",
         takes = "read",
         refusable = "cas",
-        also = {Also.READ, Also.WRITE, Also.CAS})
+        also = {Also.READ, Also.WRITE, Also.CAS},
+        replies = "OWN: write cas")
 public record VersionedRegister(String name, boolean gapless)
         implements OwnModel<VersionedRegister.Held> {
     /// A value and the greatest known version; exact if it belongs to this value, and not to an older one.

@@ -17,7 +17,8 @@ import java.util.Optional;
         writes = "put write",
         changes = "delete",
         refusable = "cas",
-        also = {Also.GET, Also.PUT, Also.DELETE, Also.CAS})
+        also = {Also.GET, Also.PUT, Also.DELETE, Also.CAS},
+        replies = "OWN: put write cas")
 public record WatchedRegister(String name) implements OwnModel<List<Object>> {
     /// The revision of a store's first change.
     private static final long FIRST_REVISION = 2;

@@ -48,6 +48,12 @@ record Input(Path path, boolean run, long bytes) {
                 problem.accept(path, "there is no such file or folder");
             }
         }
+        List<Path> files = found.stream().map(Input::path).filter(Files::isRegularFile).toList();
+        if (files.size() > 1 && ClientFiles.mayBelongTogether(files)) {
+            others.accept(
+                    files.getFirst(),
+                    "this file and the next are judged one by one, though they look like the clients of one history: if they are, name them client-1, client-2, … and give their folder");
+        }
         return found;
     }
 

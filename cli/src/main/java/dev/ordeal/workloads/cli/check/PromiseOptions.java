@@ -48,7 +48,7 @@ final class PromiseOptions {
             names = "--initial",
             paramLabel = "VALUE",
             description =
-                    "The value of the object before the first operation, as JSON or text; or of each key, {\"x\": 0, \"y\": 0}, also for transactions. For registers, kv, get-and-set, counter, multi-register and bank (a map), semaphore (its number of permits, required) and bounded-queue (its capacity, required).")
+                    "The value of the object before the first operation, as JSON or text; or of each key, {\"x\": 0, \"y\": 0}, also for transactions. For registers, kv, get-and-set, counter, sets, queues and lists (their elements, [1, 2]), multi-register and bank (a map), semaphore (its number of permits, required) and bounded-queue (its capacity, required).")
     private @Nullable String initial;
 
     @Option(
@@ -120,10 +120,10 @@ final class PromiseOptions {
             return Optional.empty();
         }
         if (WHOLE.contains(name)) {
-            if (consistency != null || initial != null) {
-                throw new WrongArgument("--model %s has neither --consistency nor --initial", name);
-            }
-            return Optional.of(name);
+            WrongArgument.when(consistency != null, "--model %s has no --consistency", name);
+            WrongArgument.when(
+                    initial != null && name.equals("log"), "--model log has no --initial");
+            return Optional.of(initial == null ? name : name + Models.FROM + initial);
         }
         if (!transactions) {
             return Optional.of(ofOneObject(name));
@@ -165,7 +165,14 @@ final class PromiseOptions {
             return name;
         }
         String started = name + Models.FROM + initial;
-        boolean known = Start.keys(initial).isPresent() || Models.named(started).isPresent();
+        boolean elements =
+                Start.elements(initial).isPresent()
+                        && Models.named(name)
+                                .filter(it -> !it.needsInitial())
+                                .flatMap(Models::adding)
+                                .isPresent();
+        boolean known =
+                elements || Start.keys(initial).isPresent() || Models.named(started).isPresent();
         WrongArgument.when(!known, "--model %s cannot start with %s", name, initial);
         return started;
     }

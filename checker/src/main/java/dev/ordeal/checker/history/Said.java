@@ -1,14 +1,13 @@
-package dev.ordeal.formats;
+package dev.ordeal.checker.history;
 
-import dev.ordeal.checker.history.Vocabulary;
-import dev.ordeal.checker.history.WordsForNothing;
 import java.util.Collection;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// What came of an operation, in the words of whoever recorded it: `"Err": "OK"`, `status: committed`, `success: false`.
-enum Said {
+public enum Said {
     /// It happened.
     DONE,
     /// It did not happen.
@@ -22,20 +21,33 @@ enum Said {
     /// A word that is none of ours.
     UNCLEAR;
 
+    /// The SQLSTATE of a transaction that could not be serialized.
+    private static final long SERIALIZATION_FAILURE = 40_001;
+
     private static final Pattern NO_ERROR =
-            Pattern.compile("|0|none|nil|null|undefined|no|na|noerr(or)?|errnone|false");
+            Pattern.compile("|0+|none|nil|null|undefined|no|na|noerr(or)?|errnone|false");
 
     private static final Pattern DONES =
             Pattern.compile(
-                    "ok(ay)?|s|success(ful)?|succeed(ed)?|commit(ted)?|applied|stored|created|updated|deleted|inserted|written|done|completed?|finished|returned|ack(ed)?|acknowledged|found|hit|pass(ed)?|true|yes");
+                    "ok(ay)?|s|success(ful)?|succeed(ed)?|commit(ted)?|applied|stored|created|updated|deleted|inserted|written|done|completed?|finished|returned|ack(ed)?|acknowledged|found|hit|pass(ed)?|true|yes|acquired|granted|released|unlocked|renewed|swapped|enqueued|queued|nocontent|accepted");
 
     private static final Pattern REFUSALS =
             Pattern.compile(
-                    "abort(ed)?|(rolled|roll)back|rejected|conflict|alreadyexists|duplicatekey|(err)?wronggroup");
+                    "abort(ed)?|(rolled|roll)back|rejected|conflict|alreadyexists|duplicatekey|(err)?wronggroup|40001|40p01");
+
+    /// Parts of the errors with which databases say that they rolled a transaction back.
+    private static final Pattern ROLLBACKS =
+            Pattern.compile(
+                    "(?i)could not serialize|serialization.?(failure|error)|deadlock.?(detected|found)|(sqlstate|code)\\W{1,3}40(001|P01)|write.?conflict|duplicate key value|restart transaction");
+
+    /// Errors that no store would keep as a value.
+    private static final Pattern TROUBLE =
+            Pattern.compile(
+                    "(?is)(\\(error\\)|-?err(or)?)([: ].*)?|.*(timed.?out|timeout|deadline.?exceeded|connection.?(refused|reset)|unavailable)(error|exception)?([: ].*)?|E(CONN[A-Z]+|PIPE)");
 
     private static final Pattern MISMATCHES =
             Pattern.compile(
-                    "(version)?mismatch|errversion|(compare|cas|precondition)failed|failedprecondition");
+                    "(version)?mismatch|errversion|(compare|cas|precondition)failed|failedprecondition|conditionalcheckfailed(exception)?|(lock)?(busy|held|taken)|already(locked|held)|not(acquired|granted|owner|holder|held)|wouldblock|(queue)?(is)?full");
 
     /// These are refusals as a status. As the text of an error, they do not say whether it happened.
     private static final Pattern FAILURES =
@@ -51,7 +63,7 @@ enum Said {
         return switch (status) {
             case null -> DONE;
             case Boolean done -> done ? DONE : REFUSED;
-            case Long number -> code(number);
+            case Long number -> number == SERIALIZATION_FAILURE ? REFUSED : code(number);
             case String text when text.matches("\\d{1,3}(\\s.*)?") ->
                     code(Long.parseLong(text.replaceAll("\\s.*", "")));
             case String text -> {
@@ -59,7 +71,7 @@ enum Said {
                 if (text.isBlank()) {
                     yield DONE;
                 }
-                Said known = FAILURES.matcher(word).matches() ? REFUSED : word(word);
+                Said known = FAILURES.matcher(word).matches() ? REFUSED : words(text);
                 yield known == UNCLEAR && ERROR.matcher(word).find() ? UNKNOWN : known;
             }
             default -> UNCLEAR;
@@ -83,21 +95,65 @@ enum Said {
     }
 
     /// Reads a field with an error. Most errors do not say whether the operation happened.
-    static Said error(@Nullable Object error) {
+    public static Said error(@Nullable Object error) {
         return switch (error) {
             case null -> DONE;
             case Boolean failed -> failed ? UNKNOWN : DONE;
+            case Long number when number == SERIALIZATION_FAILURE -> REFUSED;
+            case Long number when number == 404 -> ABSENT;
             case Long number -> number == 0 ? DONE : UNKNOWN;
-            case Map<?, ?> details -> details.isEmpty() ? DONE : UNKNOWN;
+            case Map<?, ?> details -> details.isEmpty() ? DONE : detailed(details);
             case Collection<?> several -> several.isEmpty() ? DONE : UNKNOWN;
             default -> {
                 String word = Vocabulary.plain(error.toString());
-                Said known = NO_ERROR.matcher(word).matches() ? DONE : word(word);
+                Said known = NO_ERROR.matcher(word).matches() ? DONE : words(error.toString());
                 boolean sentence = error.toString().strip().contains(" ");
                 boolean usual = sentence || ERROR.matcher(word).find();
                 yield known == UNCLEAR && usual ? UNKNOWN : known;
             }
         };
+    }
+
+    /// An error with parts, such as a code and a message.
+    private static Said detailed(Map<?, ?> error) {
+        return error.values().stream()
+                .filter(String.class::isInstance)
+                .map(part -> words(part.toString()))
+                .filter(said -> said != DONE && said != UNCLEAR)
+                .findFirst()
+                .orElse(UNKNOWN);
+    }
+
+    /// Reads the text that a change answered. It may be an id, which has parts of words by chance.
+    static Said answer(String text) {
+        Said said = status(text);
+        boolean id = !text.contains(" ") && text.chars().anyMatch(Character::isDigit);
+        return said == UNKNOWN && id ? UNCLEAR : said;
+    }
+
+    /// The number, truth or null that a text spells; otherwise the text.
+    static @Nullable Object bare(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "true" -> true;
+            case "false" -> false;
+            case "nil", "(nil)", "<nil>", "null", "none", "" -> null;
+            default ->
+                    FileClock.number(text.replace("(integer) ", "")) instanceof Long number
+                            ? number
+                            : text;
+        };
+    }
+
+    /// Whether the answer of a read is an error.
+    static boolean isTrouble(String text) {
+        return TROUBLE.matcher(text).matches();
+    }
+
+    private static Said words(String text) {
+        if (ROLLBACKS.matcher(text).find() && !text.contains("ambiguous")) {
+            return REFUSED;
+        }
+        return WordsForNothing.namesAMissingKey(text) ? ABSENT : word(Vocabulary.plain(text));
     }
 
     private static Said word(String word) {
@@ -120,7 +176,7 @@ enum Said {
         }
         return switch (Math.clamp(status, 0, 999)) {
             case 5, 404 -> ABSENT;
-            case 412 -> MISMATCH;
+            case 412, 423 -> MISMATCH;
             // Invalid argument, exists already, no permission, failed precondition, aborted, out of
             // range, not implemented, not authenticated.
             case 3, 6, 7, 9, 10, 11, 12, 16 -> REFUSED;
