@@ -52,7 +52,9 @@ public final class PostgresStandby extends DescribedSystem implements Leadership
         NodeId primary = primary(node);
         if (node.id().equals(primary)) {
             return postgres.launch(
-                    node, Postgres.INITDB + "cp -r data first-data\n", "wal_keep_size=1GB");
+                    node,
+                    Postgres.INITDB + "cp -r data first-data\nsync -f first-data\n",
+                    "wal_keep_size=1GB");
         }
         Address source = node.address(primary, CLIENT);
         String copy = "cp -r ../" + primary + "/first-data/. data\nchmod 700 data\n";
@@ -60,7 +62,8 @@ public final class PostgresStandby extends DescribedSystem implements Leadership
                 "primary_conninfo=host=%s port=%s user=postgres connect_timeout=2"
                         .formatted(source.host(), source.port());
         String retry = "wal_retrieve_retry_interval=100";
-        return postgres.launch(node, copy + "touch data/standby.signal\n", retry, connection)
+        return postgres.launch(
+                        node, copy + "touch data/standby.signal\nsync -f data\n", retry, connection)
                 .after(Set.of(primary));
     }
 
