@@ -168,4 +168,14 @@ final class AnswersTest {
         assertThat(history.operation(1).result()).isEqualTo(new Result.Value("a"));
         assertThat(history.operation(2).result()).isEqualTo(new Result.Value(null));
     }
+
+    @Test
+    void anEventThatFailsIsNotTheAnswerFalse() throws IOException {
+        String lines =
+"""
+{"process":0,"type":"invoke","f":"add","value":1}
+{"process":0,"type":"fail","f":"add","error":"mismatch"}
+""";
+        assertThat(read(lines, "linearizable set").outcome(0)).isEqualTo(Outcome.FAILED);
+    }
 }

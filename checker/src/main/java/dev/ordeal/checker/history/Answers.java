@@ -87,7 +87,12 @@ final class Answers {
             Said why =
                     errors.computeIfAbsent(
                             columns.error[i] - 1, name -> Said.error(columns.names.get(name)));
-            operations.denied(i, why);
+            // Among events, `false` is how such an operation observes: `fail` says that it was not
+            // done.
+            boolean answersFalse = operations.denial(i) == Denial.FALSE && why == Said.MISMATCH;
+            if (columns.verbatim || !answersFalse) {
+                operations.denied(i, why);
+            }
         }
     }
 
