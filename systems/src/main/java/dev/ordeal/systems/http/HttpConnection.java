@@ -3,10 +3,13 @@ package dev.ordeal.systems.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.nemesis.system.Address;
-import dev.ordeal.systems.NodeSocket;
+import java.io.BufferedInputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
@@ -15,15 +18,25 @@ import java.util.Locale;
 
 /// A connection to a server of HTTP/1.1 that carries one request at a time, on the caller's thread. The JDK's client hands each
 /// request from thread to thread, which takes a sixth of a run of etcd in virtual time.
-final class HttpConnection extends NodeSocket {
+final class HttpConnection implements AutoCloseable {
     final Address server;
+    private final Socket socket = new Socket();
+    private final InputStream in;
 
     /// When the time for the current request is over.
     private long deadlineNanos;
 
     HttpConnection(Address server, Duration timeout) throws IOException {
-        super(server, timeout);
         this.server = server;
+        try {
+            socket.connect(
+                    new InetSocketAddress(server.host(), server.port()), millis(timeout.toNanos()));
+            socket.setTcpNoDelay(true);
+            in = new BufferedInputStream(new InTime(socket.getInputStream()));
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
     }
 
     /// Sends a request, and reads the head of its response.
@@ -39,25 +52,60 @@ final class HttpConnection extends NodeSocket {
         byte[] headBytes = (head + "\r\n").getBytes(UTF_8);
         byte[] request = Arrays.copyOf(headBytes, headBytes.length + json.length);
         System.arraycopy(json, 0, request, headBytes.length, json.length);
-        send(request);
+        socket.getOutputStream().write(request);
         return new Response();
     }
 
-    private interface Reading<T> {
-        T get() throws IOException;
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // It is closed in any case.
+        }
     }
 
-    private <T> T inTime(Reading<T> reading) throws IOException {
-        long left = deadlineNanos - System.nanoTime();
-        try {
-            if (left > 0) {
-                waitFor(Duration.ofNanos(left));
-                return reading.get();
-            }
-        } catch (SocketTimeoutException e) {
-            // The same as a deadline that had passed before.
+    /// At least 1, because a socket takes 0 for no limit.
+    private static int millis(long nanos) {
+        return Math.clamp(nanos / 1_000_000, 1, Integer.MAX_VALUE);
+    }
+
+    /// The bytes from the server, until the deadline.
+    private final class InTime extends FilterInputStream {
+        InTime(InputStream bytes) {
+            super(bytes);
         }
-        throw new HttpTimeoutException("request timed out");
+
+        @Override
+        public int read(byte[] into, int offset, int most) throws IOException {
+            long left = deadlineNanos - System.nanoTime();
+            try {
+                if (left > 0) {
+                    socket.setSoTimeout(millis(left));
+                    return super.read(into, offset, most);
+                }
+            } catch (SocketTimeoutException e) {
+                // The same as a deadline that had passed before.
+            }
+            throw new HttpTimeoutException("request timed out");
+        }
+
+        /// Nothing, which spares the buffer a system call after each read.
+        @Override
+        public int available() {
+            return 0;
+        }
+    }
+
+    private String nextLine() throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0) {
+                throw new EOFException("the node closed the connection");
+            }
+            line.append((char) next);
+        }
+        return line.toString().stripTrailing();
     }
 
     private long number(String text, int radix) throws IOException {
@@ -126,7 +174,7 @@ final class HttpConnection extends NodeSocket {
             if (bytesLeft == 0) {
                 return -1;
             }
-            int count = inTime(() -> in.read(into, offset, (int) Math.min(most, bytesLeft)));
+            int count = in.read(into, offset, (int) Math.min(most, bytesLeft));
             if (bytesLeft == UNTIL_CLOSED) {
                 return count;
             }
@@ -147,10 +195,6 @@ final class HttpConnection extends NodeSocket {
             while (!hasMoreChunks && !line.isEmpty()) {
                 line = nextLine(); // Trailers
             }
-        }
-
-        private String nextLine() throws IOException {
-            return inTime(HttpConnection.this::line);
         }
 
         @Override
