@@ -170,6 +170,28 @@ final class AnswersTest {
     }
 
     @Test
+    void aDeleteKeepsItsNameIfTheUserSaysSo() throws IOException {
+        Path file =
+                Files.writeString(
+                        directory.resolve("history"), Recorded.of(1, "a delete > false").asLine());
+        Import how =
+                Import.USUAL
+                        .withModel("kv")
+                        .withVocabulary(KnownOperations.of("linearizable kv"))
+                        .withOperations(List.of("delete=delete"));
+        assertThat(Histories.read(file, Histories.sniff(file), how).f(0)).isEqualTo("delete");
+    }
+
+    @Test
+    void aLineThatDidNotAcquireHasTheNoteAboutRefusals() throws IOException {
+        String line = Recorded.of(1, "a lock").asLine().replace("}", ",\"acquired\":false}");
+        assertThat(read(line, "linearizable mutex").notes())
+                .anyMatch(note -> note.contains("lease-lock"));
+        assertThat(read(line, "linearizable lease-lock").notes())
+                .noneMatch(note -> note.contains("lease-lock"));
+    }
+
+    @Test
     void anEventThatFailsIsNotTheAnswerFalse() throws IOException {
         String lines =
 """

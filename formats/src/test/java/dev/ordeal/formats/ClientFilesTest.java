@@ -88,6 +88,22 @@ final class ClientFilesTest {
     }
 
     @Test
+    void clientsOfSeveralRunsAreNotOneHistory() throws IOException {
+        write("run-1-client-1.jsonl", 1, "x", 1_000);
+        write("run-1-client-2.jsonl", 2, "x", 100_000);
+        assertThat(ClientFiles.in(folder)).hasSize(2);
+        write("run-2-client-1.jsonl", 1, "x", 200_000);
+        assertThat(ClientFiles.in(folder)).isEmpty();
+    }
+
+    @Test
+    void seedsThatRanAtTheSameTimeAreNotOneHistory() throws IOException {
+        write("seed-1.jsonl", 0, "x", 1_700_000_000_000L);
+        write("seed-2.jsonl", 0, "x", 1_700_000_001_000L);
+        assertThat(ClientFiles.in(folder)).isEmpty();
+    }
+
+    @Test
     void filesThatOnlyLookLikeOneHistoryAreNotJoinedButNoticed() throws IOException {
         List<Path> files = List.of(folder.resolve("a.jsonl"), folder.resolve("b.jsonl"));
         write("a.jsonl", 1, "x", 1_000);

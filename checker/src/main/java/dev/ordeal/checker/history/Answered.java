@@ -89,22 +89,24 @@ final class Answered {
     }
 
     BitSet written() {
-        BitSet found = written;
-        if (found == null) {
-            BitSet all = new BitSet();
-            Steps steps = new Steps(values);
-            for (int i = 0; i < columns.size; i++) {
-                if (columns.argument[i] > Values.ABSENT && reply(i) != Reply.SUM) {
-                    if (denial(i) != Denial.MISMATCH || !values.isList(columns.argument[i])) {
-                        all.set(columns.argument[i]);
-                    }
-                    steps.written(columns.argument[i], 0, (value, key) -> all.set(value));
-                }
-            }
-            found = all;
-            written = all;
+        if (written == null) {
+            written = writtenBy(i -> true);
         }
-        return found;
+        return written;
+    }
+
+    BitSet writtenBy(IntPredicate which) {
+        BitSet all = new BitSet();
+        Steps steps = new Steps(values);
+        for (int i = 0; i < columns.size; i++) {
+            if (columns.argument[i] > Values.ABSENT && reply(i) != Reply.SUM && which.test(i)) {
+                if (denial(i) != Denial.MISMATCH || !values.isList(columns.argument[i])) {
+                    all.set(columns.argument[i]);
+                }
+                steps.written(columns.argument[i], 0, (value, key) -> all.set(value));
+            }
+        }
+        return all;
     }
 
     /// Records what came of an operation that was not done, as its model understands it.
@@ -122,11 +124,15 @@ final class Answered {
         } else if (observed && denial == Denial.MISMATCH) {
             ended(i, HistoryBuilder.OBSERVED, "mismatch");
         } else if (isOk(i)) {
-            if (reply == Reply.GRANT) {
-                notes.add(
-                        "refusals of a lock were not judged, because a client may give up while it is free; --model lease-lock judges them");
-            }
+            noteRefusedLock(i);
             ended(i, HistoryBuilder.FAILED, absent ? "absent" : "refused");
+        }
+    }
+
+    void noteRefusedLock(int i) {
+        if (reply(i) == Reply.GRANT && denial(i) == Denial.NOT_DONE) {
+            notes.add(
+                    "refusals of a lock were not judged, because a client may give up while it is free; --model lease-lock judges them");
         }
     }
 

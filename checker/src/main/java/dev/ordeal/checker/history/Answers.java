@@ -87,6 +87,9 @@ final class Answers {
             Said why =
                     errors.computeIfAbsent(
                             columns.error[i] - 1, name -> Said.error(columns.names.get(name)));
+            if (why == Said.MISMATCH || "refused".equals(columns.names.get(columns.error[i] - 1))) {
+                operations.noteRefusedLock(i);
+            }
             // Among events, `false` is how such an operation observes: `fail` says that it was not
             // done.
             boolean answersFalse = operations.denial(i) == Denial.FALSE && why == Said.MISMATCH;

@@ -141,6 +141,9 @@ final class BareAnswers {
                     .filter(i -> answer(i) == operations.no && !isValue(i))
                     .forEach(this::refused);
         }
+        if (reply == Reply.VALUE && denial == Denial.NOTHING) {
+            falseForNothing(kind);
+        }
         int[] codes = those(kind, i -> reply == Reply.VALUE && isErrorCode(i));
         if (codes.length == 0
                 || operations.all(i -> operations.reply(i) == Reply.SUM).count() > 0) {
@@ -151,6 +154,19 @@ final class BareAnswers {
                 written.stream().anyMatch(v -> values.isLong(v) || values.isNumberText(v));
         if (statuses || !(numbers || written.isEmpty())) {
             Arrays.stream(codes).forEach(this::status);
+        }
+    }
+
+    /// PHP's clients answer `false` for what is absent. It is a value where anybody wrote `true` or `false`.
+    private void falseForNothing(int[] kind) {
+        for (int i : those(kind, i -> answer(i) == operations.no && isBare(i))) {
+            BitSet written = operations.written();
+            if (!written.isEmpty() && !written.get(operations.no) && !written.get(operations.yes)) {
+                operations.notes.add(
+                        operations.f(i)
+                                + " answered false, which nobody wrote: that was taken to mean that nothing was there");
+                operations.denied(i, Said.ABSENT);
+            }
         }
     }
 
@@ -169,9 +185,7 @@ final class BareAnswers {
         // Offsets count from 0, and a write may answer the value that it replaced.
         boolean offsets = zeros.length >= ones && zeros.length > 0 && zeros[0] == numbers[0];
         if (ones > 0 && ones + zeros.length == numbers.length && !offsets) {
-            Arrays.stream(zeros)
-                    .filter(i -> !isValue(i))
-                    .forEach(i -> operations.ambiguous(i, "that no row or no new key was written"));
+            zerosAmongOnes(kind, those(zeros, i -> !isValue(i)));
         }
         negatives(numbers);
         if (falses.length > 0 && mayTellWhatWasThere(kind, falses)) {
@@ -196,6 +210,30 @@ final class BareAnswers {
             if ((plain || code) && !isValue(i)) {
                 receipts.set(answer(i));
                 operations.answer(i, Values.NONE);
+            }
+        }
+    }
+
+    /// A write may answer how many rows it wrote, or how many keys it made. It is the second if somebody read what only a write with
+    /// the answer 0 wrote, and no key was made twice without a delete.
+    private void zerosAmongOnes(int[] kind, int[] zeros) {
+        int[] ones = those(kind, i -> answer(i) == operations.one);
+        long keys = Arrays.stream(ones).map(i -> columns.key[i]).distinct().count();
+        long deletes = operations.all(i -> operations.reply(i) == Reply.REMOVAL).count();
+        BitSet zero = new BitSet();
+        Arrays.stream(zeros).forEach(zero::set);
+        BitSet ofOthers = operations.writtenBy(i -> !zero.get(i));
+        boolean done =
+                ones.length <= keys + deletes
+                        && any(zeros, shown().and(i -> !ofOthers.get(columns.argument[i])));
+        for (int i : zeros) {
+            if (done) {
+                operations.notes.add(
+                        operations.f(i)
+                                + " answered 0, and its value was read: that was taken to mean that the key was not new");
+                operations.answer(i, Values.NONE);
+            } else {
+                operations.ambiguous(i, "that no row or no new key was written");
             }
         }
     }

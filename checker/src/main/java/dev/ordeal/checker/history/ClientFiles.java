@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,10 @@ public final class ClientFiles {
     private static final Pattern OF_A_CLIENT =
             Pattern.compile(
                     "(?i)(.*[^a-z])?((client|worker|thread|process|proc|vu|session)[-_. ]?\\d+|(writer|reader|producer|consumer)s?)([^a-z].*)?");
+
+    /// The part of a name that says of which run a file is.
+    private static final Pattern OF_A_RUN =
+            Pattern.compile("(?i)(?<![a-z])(?:run|seed|trial|round)[-_. ]?(\\d+)");
 
     private ClientFiles() {}
 
@@ -78,6 +83,9 @@ public final class ClientFiles {
     /// These files if they are one history: each has clients of its own, and they used the same keys at the same time, or are named after
     /// their clients. Otherwise none.
     private static List<Path> together(Path folder, List<Path> files) {
+        if (areOfSeveralRuns(folder, files)) {
+            return List.of();
+        }
         boolean named =
                 files.stream()
                         .allMatch(file ->
@@ -94,6 +102,17 @@ public final class ClientFiles {
         boolean together =
                 named || seen.stream().allMatch(one -> seen.stream().anyMatch(one::meets));
         return together && !seen.isEmpty() ? files : List.of();
+    }
+
+    /// Whether names such as `run-1-client-1` and `run-2-client-1` say so.
+    private static boolean areOfSeveralRuns(Path folder, List<Path> files) {
+        return files.stream()
+                        .map(file -> OF_A_RUN.matcher(folder.relativize(file).toString()))
+                        .filter(Matcher::find)
+                        .map(run -> run.group(1))
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     /// Whether files that are judged one by one may be parts of one history: they share keys, and have clients of their own, or one each.

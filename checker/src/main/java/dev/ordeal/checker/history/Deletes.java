@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /// Finds out whether deletes say what they found. Those that answer whether there was something are `delete-if-present`, and those that
 /// answer what it was are `get-and-delete`. The others stay, and fit whatever was there.
@@ -30,7 +31,7 @@ final class Deletes {
     /// @param returnCodes whether other changes answer 0 for success
     /// @param receipts what writes answer for success
     void read(boolean returnCodes, BitSet receipts) {
-        if (!columns.vocabulary.operations().containsKey(IF_PRESENT)) {
+        if (columns.plainDeletes || !columns.vocabulary.operations().containsKey(IF_PRESENT)) {
             Arrays.stream(deletes)
                     .filter(i -> operations.answer(i) == operations.no)
                     .forEach(i -> operations.ended(i, HistoryBuilder.FAILED, "absent"));
@@ -43,7 +44,7 @@ final class Deletes {
                             rename(i, operations.answer(i) == operations.no ? IF_PRESENT : GETS));
             return;
         }
-        boolean counts = !returnCodes && any(deletes, i -> answers(i, operations.one));
+        boolean counts = !returnCodes && answerCounts();
         boolean tells = any(deletes, i -> foundNothing(i, counts));
         boolean noted = false;
         for (int i : deletes) {
@@ -65,6 +66,23 @@ final class Deletes {
                                 .formatted(operations.values.get(answer), IF_PRESENT));
             }
         }
+    }
+
+    /// Whether 1 and 0 say how many keys were deleted. They may also be revisions, or the only values that were written.
+    private boolean answerCounts() {
+        Values values = operations.values;
+        IntPredicate larger =
+                i ->
+                        values.isLong(operations.answer(i))
+                                && values.asLong(operations.answer(i)) > 1
+                                && answers(i, operations.answer(i));
+        if (!any(deletes, i -> answers(i, operations.one)) || any(deletes, larger)) {
+            return false;
+        }
+        BitSet written = operations.written();
+        return !(written.get(operations.zero)
+                && written.get(operations.one)
+                && written.cardinality() == 2);
     }
 
     private boolean foundNothing(int i, boolean counts) {

@@ -36,6 +36,9 @@ public final class HistoryBuilder {
         /// Whether answers are as a client of somebody else printed them, whatever model judges them.
         boolean verbatim;
 
+        /// Whether the user said that deletes keep their name, as `--ignore delete` does.
+        boolean plainDeletes;
+
         /// The answer for a missing key.
         @Nullable Object nothing;
 
@@ -76,6 +79,7 @@ public final class HistoryBuilder {
             model = how.model();
             vocabulary = how.vocabulary();
             nothing = how.nothing();
+            plainDeletes = how.operations().contains("delete=delete");
         }
 
         void resize(int capacity) {

@@ -25,6 +25,9 @@ final class LockNumbers {
 
     private final BitSet contended = new BitSet();
 
+    /// Those after which their process asked to release it, whatever came of that.
+    private final BitSet followed = new BitSet();
+
     /// @param numbers those of the acquisitions that answered a number
     LockNumbers(Answered operations, int[] acquires, int[] numbers) {
         this.operations = operations;
@@ -63,6 +66,15 @@ final class LockNumbers {
             }
             return used;
         }
+        int[] others = those(valid, i -> number(i) != 0);
+        if (areReturnCodes(zeros, others)) {
+            operations.notes.add(
+                    "clients released only after %s answered 0: that was taken for success, and other numbers for refusals"
+                            .formatted(f));
+            Arrays.stream(zeros).forEach(i -> operations.answer(i, Values.NONE));
+            Arrays.stream(others).forEach(i -> operations.denied(i, Said.MISMATCH));
+            return true;
+        }
         boolean refuses =
                 any(zeros, i -> contended.get(i) && !released.get(i))
                         || (truths && (!used || releasesAnswerOne()));
@@ -76,6 +88,17 @@ final class LockNumbers {
                             .formatted(f));
         }
         return false;
+    }
+
+    /// Whether clients released one lock several times after the answer 0, and never after the only other number, such as `EBUSY`.
+    private boolean areReturnCodes(int[] zeros, int[] others) {
+        int[] used = those(zeros, followed::get);
+        return Arrays.stream(used).map(i -> columns.key[i]).distinct().count() < used.length
+                && Arrays.stream(others).map(operations::answer).distinct().count() == 1
+                && !any(others, followed::get)
+                && operations
+                        .all(i -> releases(i) && operations.isOk(i))
+                        .allMatch(i -> operations.answer(i) == operations.zero);
     }
 
     private void granted(int i) {
@@ -108,6 +131,7 @@ final class LockNumbers {
                 holders.merge(use.key, (holds(i) ? 1 : 0) - (held ? 1 : 0), Integer::sum);
             } else if (releases(i) && last.containsKey(use)) {
                 int acquire = last.remove(use);
+                followed.set(acquire);
                 released.set(acquire, operations.isOk(i) && !deniesRelease(i, acquire));
                 holders.merge(use.key, holds(acquire) ? -1 : 0, Integer::sum);
             }

@@ -33,7 +33,7 @@ public enum Said {
 
     private static final Pattern REFUSALS =
             Pattern.compile(
-                    "abort(ed)?|(rolled|roll)back|rejected|conflict|alreadyexists|duplicatekey|(err)?wronggroup|40001|40p01");
+                    "abort(ed)?|(rolled|roll)back|rejected|conflict|alreadyexists|duplicatekey|insufficient(funds|balance)|(err)?wronggroup|40001|40p01");
 
     /// Parts of the errors with which databases say that they rolled a transaction back.
     private static final Pattern ROLLBACKS =

@@ -98,6 +98,10 @@ public final class Wrappings {
         if (reply == Reply.GRANT && names.first(fields, TOKEN) instanceof Long token) {
             return new Inside.Value(Map.of("token", token));
         }
+        // Many servers say so whether the key was there or not.
+        if (reply == Reply.REMOVAL && fields.equals(Map.of("deleted", true))) {
+            return new Inside.Bare(true);
+        }
         List<Boolean> counts = counts(fields);
         if (!reply.shows() && !counts.isEmpty() && (reply != Reply.SUM || value == null)) {
             return changed(counts.contains(true));
@@ -150,6 +154,9 @@ public final class Wrappings {
                 }
             } else if (names.matches(name, COUNTS) && count instanceof Long n && n >= 0) {
                 counts.add(n > 0);
+            } else if (name.equals("upsertedid") && count != null) {
+                // MongoDB matched nothing, and made the document.
+                counts.add(true);
             }
         });
         return counts;
