@@ -5,34 +5,47 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ordeal.nemesis.system.Address;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
+import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Locale;
 
 /// A connection to a server of HTTP/1.1 that carries one request at a time, on the caller's thread. The JDK's client hands each
 /// request from thread to thread, which takes a sixth of a run of etcd in virtual time.
 final class HttpConnection implements AutoCloseable {
     final Address server;
-    private final Socket socket = new Socket();
-    private final InputStream in;
+    private final SocketChannel channel = SocketChannel.open();
+    private final Selector selector = Selector.open();
+    private final InputStream in = new BufferedInputStream(new Incoming());
 
     /// When the time for the current request is over.
     private long deadlineNanos;
 
     HttpConnection(Address server, Duration timeout) throws IOException {
         this.server = server;
+        deadlineNanos = System.nanoTime() + timeout.toNanos();
         try {
-            socket.connect(
-                    new InetSocketAddress(server.host(), server.port()), millis(timeout.toNanos()));
-            socket.setTcpNoDelay(true);
-            in = new BufferedInputStream(new InTime(socket.getInputStream()));
+            channel.configureBlocking(false);
+            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            boolean isConnected =
+                    channel.connect(new InetSocketAddress(server.host(), server.port()));
+            while (!isConnected) {
+                await(SelectionKey.OP_CONNECT);
+                isConnected = channel.finishConnect();
+            }
+        } catch (UnresolvedAddressException e) {
+            close();
+            throw new UnknownHostException(server.host());
         } catch (IOException e) {
             close();
             throw e;
@@ -50,50 +63,68 @@ final class HttpConnection implements AutoCloseable {
             head += "Content-Type: application/json\r\nContent-Length: " + json.length + "\r\n";
         }
         byte[] headBytes = (head + "\r\n").getBytes(UTF_8);
-        byte[] request = Arrays.copyOf(headBytes, headBytes.length + json.length);
-        System.arraycopy(json, 0, request, headBytes.length, json.length);
-        socket.getOutputStream().write(request);
+        ByteBuffer request = ByteBuffer.allocate(headBytes.length + json.length);
+        channel.write(request.put(headBytes).put(json).flip());
+        while (request.hasRemaining()) {
+            await(SelectionKey.OP_WRITE);
+            channel.write(request);
+        }
         return new Response();
+    }
+
+    /// Whether the server has left this idle connection open. A request on a closed one would have an unknown outcome.
+    boolean isStillOpen() {
+        try {
+            return channel.read(ByteBuffer.allocate(1)) == 0;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     @Override
     public void close() {
-        try {
-            socket.close();
+        try (channel) {
+            selector.close();
         } catch (IOException e) {
             // It is closed in any case.
         }
     }
 
-    /// At least 1, because a socket takes 0 for no limit.
-    private static int millis(long nanos) {
-        return Math.clamp(nanos / 1_000_000, 1, Integer.MAX_VALUE);
+    /// Waits until the channel may be ready for an operation.
+    private void await(int operation) throws IOException {
+        long left = deadlineNanos - System.nanoTime();
+        if (left <= 0) {
+            throw new HttpTimeoutException("request timed out");
+        }
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("interrupted");
+        }
+        channel.register(selector, operation);
+        selector.select(left / 1_000_000 + 1);
+        selector.selectedKeys().clear();
     }
 
     /// The bytes from the server, until the deadline.
-    private final class InTime extends FilterInputStream {
-        InTime(InputStream bytes) {
-            super(bytes);
-        }
-
+    private final class Incoming extends Bytes {
         @Override
         public int read(byte[] into, int offset, int most) throws IOException {
-            long left = deadlineNanos - System.nanoTime();
-            try {
-                if (left > 0) {
-                    socket.setSoTimeout(millis(left));
-                    return super.read(into, offset, most);
-                }
-            } catch (SocketTimeoutException e) {
-                // The same as a deadline that had passed before.
+            int count = 0;
+            while (count == 0 && most > 0) {
+                await(SelectionKey.OP_READ);
+                count = channel.read(ByteBuffer.wrap(into, offset, most));
             }
-            throw new HttpTimeoutException("request timed out");
+            return count;
         }
+    }
 
-        /// Nothing, which spares the buffer a system call after each read.
+    abstract static class Bytes extends InputStream {
         @Override
-        public int available() {
-            return 0;
+        public abstract int read(byte[] into, int offset, int most) throws IOException;
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
     }
 
@@ -117,7 +148,7 @@ final class HttpConnection implements AutoCloseable {
     }
 
     /// The status of a response, and its body. Closing it closes the connection.
-    final class Response extends InputStream {
+    final class Response extends Bytes {
         private static final long UNTIL_CLOSED = Long.MAX_VALUE;
 
         final int status;
@@ -155,12 +186,6 @@ final class HttpConnection implements AutoCloseable {
         /// Whether the server takes no further request on this connection.
         boolean isLast() {
             return isLast;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
         @Override

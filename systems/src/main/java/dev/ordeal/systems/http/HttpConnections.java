@@ -3,8 +3,8 @@ package dev.ordeal.systems.http;
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.SocketTimeoutException;
 import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +13,7 @@ import java.util.function.Predicate;
 
 /// Keeps connections for the next request.
 final class HttpConnections {
-    /// Nobody notices when a server closes an idle connection, and the outcome of a request on it is unknown. So they are kept for
-    /// less time than a node needs to restart.
+    /// Older ones are closed, so that those to nodes of earlier runs do not stay.
     private static final long IDLE_NANOS = 250_000_000L;
 
     private record Idle(HttpConnection connection, long sinceNanos) {}
@@ -26,10 +25,15 @@ final class HttpConnections {
     ///
     /// @throws ConnectException if there is none, or [HttpConnectTimeoutException]: nothing was sent then
     HttpConnection to(Address server, Duration timeout) throws IOException {
-        Optional<HttpConnection> kept = take(server);
+        for (var kept = take(server); kept.isPresent(); kept = take(server)) {
+            if (kept.get().isStillOpen()) {
+                return kept.get();
+            }
+            kept.get().close();
+        }
         try {
-            return kept.isPresent() ? kept.get() : new HttpConnection(server, timeout);
-        } catch (SocketTimeoutException e) {
+            return new HttpConnection(server, timeout);
+        } catch (HttpTimeoutException e) {
             throw new HttpConnectTimeoutException("no connection to " + server + " in time");
         } catch (IOException e) {
             throw new ConnectException(e.getMessage());
