@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -131,13 +132,21 @@ final class ChaosIT {
                                         address))
                         .clients(3)
                         .time(Duration.ofSeconds(15))
-                        .run(client ->
-                                client.oneOf(
-                                        () -> client.read("x", () -> read(address)),
-                                        () -> {
-                                            String fresh = client.fresh();
-                                            client.write("x", fresh, () -> write(address, fresh));
-                                        }));
+                        .run(client -> {
+                            // A write that came first after a restart would hide the loss.
+                            AtomicBoolean isRead = new AtomicBoolean();
+                            client.read(
+                                    "x",
+                                    () -> {
+                                        String value = read(address);
+                                        isRead.set(true);
+                                        return value;
+                                    });
+                            if (isRead.get()) {
+                                String fresh = client.fresh();
+                                client.write("x", fresh, () -> write(address, fresh));
+                            }
+                        });
             } finally {
                 running[0].destroyForcibly();
             }
