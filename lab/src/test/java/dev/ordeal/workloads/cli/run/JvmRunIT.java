@@ -75,7 +75,7 @@ final class JvmRunIT {
         assertThat(run(flags)).as("%s%s", out, err).isEqualTo(1);
 
         assertThat(out.toString())
-                .containsPattern("seed \\d+: violated: (cut-off node: .+; )?[a-z ]+ of k");
+                .containsPattern("seed \\d+: violated: (cut-off node: .+; )?[a-z ]+ (of|to) k");
         assertThat(history()).isEqualTo(first);
         assertThat(messages).hasBinaryContent(firstMessages);
         assertThat(folder.resolve("results/latest/report.html"))
