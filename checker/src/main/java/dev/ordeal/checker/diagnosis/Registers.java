@@ -163,7 +163,7 @@ record Registers(Core core) {
                         : old == Absent.ABSENT
                                 ? core.who(by) + " had written " + text(left(by))
                                 : core.who(by) + " had replaced it with " + text(left(by));
-        if (isGone(by, origins)) {
+        if (isGone(by, origins) && !mayBeOlder(by, old)) {
             String later = core.gap(by, stale) + " later " + still;
             return cameBack(stale, old, core.gap(by, stale) + " after " + after)
                     .or(() -> lostWrite(by, later));
@@ -171,6 +171,23 @@ record Registers(Core core) {
         return Diagnosis.found(
                 "%s: %s, %s after %s",
                 read(stale) ? "stale read" : "lost update", still, core.gap(by, stale), after);
+    }
+
+    /// Whether the value that a read saw was sent before the other one. Then that read may be the stale one, and nothing was lost.
+    private boolean mayBeOlder(Operation read, Object other) {
+        Optional<Long> sent = found(read).flatMap(this::lastSent);
+        Optional<Long> otherSent = lastSent(other);
+        return read(read)
+                && sent.isPresent()
+                && otherSent.isPresent()
+                && sent.get() < otherSent.get();
+    }
+
+    private Optional<Long> lastSent(Object value) {
+        return core.ofTheSameObject()
+                .filter(it -> left(it).equals(Optional.of(value)))
+                .map(Operation::invokedNanos)
+                .max(Long::compare);
     }
 
     /// A write without a response took effect, and once more after another one. A client or a proxy may have repeated it.

@@ -167,6 +167,24 @@ class DiagnosisTest {
                 5);
     }
 
+    /// A node that is behind answers 1 in between. Nothing shows that 3 was written twice.
+    @Test
+    void aReadOfAValueThatWasSentEarlierBringsNoValueBack() {
+        says(
+                """
+                p1 write x 1     0..    unknown
+                p2 write x 3     5..    unknown
+                p3 read  x      10..15  ok 3
+                p4 read  x      20..25  ok 1
+                p5 read  x      40..50  ok 3
+                p6 read  x      60..70  ok 3
+                """,
+                "stale read of x: process p5 still read 3, 15 ms after process p4 had read 1",
+                2,
+                3,
+                4);
+    }
+
     /// Its clients wait for their answers while others write on.
     @Test
     void aNodeThatWasCutOffAnswersOldValuesAndLosesNothing() {
