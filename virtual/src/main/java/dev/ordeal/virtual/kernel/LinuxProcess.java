@@ -45,8 +45,8 @@ final class LinuxProcess {
     /// Where the program reads the time; 0 if it asks by system calls.
     long clock;
 
-    /// Whether a signal may be pending, so that waiting threads have to look.
-    boolean hasSignals;
+    /// How often it may have been sent a signal. Its waiting threads have to look each time.
+    long signalsSent;
 
     /// The virtual time that its threads have worked, and those of its children that have ended.
     long busyNanos;

@@ -41,6 +41,9 @@ final class LinuxThread extends Strand {
     /// Where the kernel writes a zero when the thread ends, and wakes who waits there.
     long clearedAtEnd;
 
+    /// The [signals of its process][LinuxProcess#signalsSent] after which none was pending for it.
+    long signalsSeen;
+
     /// Whether the [Tracer] still has it, after a program could not be started.
     boolean isHeld;
 

@@ -64,7 +64,6 @@ final class SignalCalls {
         long flags = thread.call == SystemCall.SIGNALFD4 ? a[3] : 0;
         SignalDescriptor signals = new SignalDescriptor(thread.process, wanted);
         signals.nonblocking = (flags & NONBLOCKING) != 0;
-        thread.process.hasSignals = true;
         return program.open(thread, signals, (flags & CLOSES_ON_EXEC) != 0);
     }
 
@@ -74,14 +73,13 @@ final class SignalCalls {
 
     /// What a call that waits is answered with because a signal came; [Calls#WAITS] if none did.
     long interruption(LinuxThread thread) {
-        if (!thread.process.hasSignals || thread.call == SystemCall.RT_SIGTIMEDWAIT) {
+        if (thread.signalsSeen == thread.process.signalsSent
+                || thread.call == SystemCall.RT_SIGTIMEDWAIT) {
             return Calls.WAITS;
         }
         SignalState state = state(thread);
-        if (state.pending() == 0 && thread.process.threads.size() == 1) {
-            thread.process.hasSignals =
-                    !thread.process.descriptors.all().stream()
-                            .noneMatch(SignalDescriptor.class::isInstance);
+        if (state.pending() == 0) {
+            thread.signalsSeen = thread.process.signalsSent;
         }
         if ((state.own() & ~state.blocked()) == 0
                 && !isChosen(thread, state.shared() & ~state.blocked())) {
@@ -233,7 +231,7 @@ final class SignalCalls {
             program.turns().ended(to);
             return;
         }
-        to.hasSignals = true;
+        to.signalsSent++;
         List.copyOf(to.threads.values()).forEach(LinuxThread::wake);
         for (Description each : to.descriptors.all()) {
             if (each instanceof SignalDescriptor) {
@@ -267,6 +265,6 @@ final class SignalCalls {
     /// A program writes where nobody reads.
     void brokenPipe(LinuxThread thread) {
         long unused = Linux.call(SystemCall.TGKILL, thread.process.id, thread.id, SignalState.PIPE);
-        thread.process.hasSignals = true;
+        thread.process.signalsSent++;
     }
 }

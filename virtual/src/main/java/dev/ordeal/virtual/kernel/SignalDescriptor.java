@@ -21,10 +21,7 @@ final class SignalDescriptor extends Description {
 
     @Override
     int ready() {
-        boolean pending =
-                process.hasSignals
-                        && (SignalState.of(process.id, process.id).pending() & wanted) != 0;
-        return pending ? IN : 0;
+        return (SignalState.of(process.id, process.id).pending() & wanted) != 0 ? IN : 0;
     }
 
     @Override

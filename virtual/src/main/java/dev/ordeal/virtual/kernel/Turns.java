@@ -158,7 +158,7 @@ final class Turns {
                         program.signals.sent(each, 0);
                     }
                 }
-                process.hasSignals = true;
+                process.signalsSent++;
                 List.copyOf(process.threads.values()).forEach(LinuxThread::wake);
             }
             case SystemCall.MMAP -> Preparation.stopCounters(process);
