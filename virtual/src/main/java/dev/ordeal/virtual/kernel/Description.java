@@ -26,6 +26,10 @@ abstract class Description {
     /// What a poll would say: a sum of the constants above.
     abstract int ready();
 
+    boolean hasFailed() {
+        return (ready() & ERROR) != 0;
+    }
+
     /// A descriptor of this supervisor that looks to a program's `fstat` like what this is; negative for any.
     int lookalike() {
         return -1;

@@ -9,6 +9,11 @@ final class DescriptorCalls {
     private static final int CLOSES_ON_EXEC = 0x80000;
     private static final int READ_AND_WRITE = 2;
 
+    /// Linux reads and writes no more.
+    private static final int MOST_OF_A_CALL = 0x7fff_f000;
+
+    private static final int MOST_AT_ONCE = 1 << 20;
+
     // Of fcntl
     private static final int DUPLICATE = 0;
     private static final int SET_FLAGS = 2;
@@ -38,7 +43,7 @@ final class DescriptorCalls {
         Description in = table.get(a[0]);
         return switch (thread.call) {
             case SystemCall.READ ->
-                    in == null ? Calls.BY_KERNEL : read(thread, in, piece(a), false);
+                    in == null ? Calls.BY_KERNEL : read(thread, in, part(piece(a)), false);
             case SystemCall.WRITE ->
                     in == null ? files.answer(thread) : write(thread, in, piece(a), false);
             case SystemCall.READV ->
@@ -97,7 +102,14 @@ final class DescriptorCalls {
 
     /// The memory that a call with one address and one size reads from or writes to.
     static List<Memory.Piece> piece(long[] a) {
-        return List.of(new Memory.Piece(a[1], (int) Math.min(a[2], 1 << 20)));
+        return List.of(new Memory.Piece(a[1], Math.clamp(a[2], 0, MOST_OF_A_CALL)));
+    }
+
+    /// What of a large piece is copied in one step.
+    static List<Memory.Piece> part(List<Memory.Piece> pieces) {
+        return pieces.size() == 1 && pieces.getFirst().size() > MOST_AT_ONCE
+                ? List.of(new Memory.Piece(pieces.getFirst().address(), MOST_AT_ONCE))
+                : pieces;
     }
 
     /// Opens two descriptors and writes their numbers.
@@ -119,8 +131,11 @@ final class DescriptorCalls {
     long write(LinuxThread thread, Description to, List<Memory.Piece> from, boolean doesNotWait) {
         int size = Memory.size(from);
         while (true) {
+            if (thread.transferred > 0 && to.hasFailed()) {
+                return thread.transferred; // The next call hears why.
+            }
             List<Memory.Piece> rest = Memory.behind(from, thread.transferred);
-            long result = to.write(thread.memory(), rest);
+            long result = to.write(thread.memory(), part(rest));
             if (result == Calls.WAITS) {
                 result = waits(thread, to, doesNotWait);
                 if (result == Calls.WAITS) {

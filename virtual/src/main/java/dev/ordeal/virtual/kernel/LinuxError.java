@@ -27,6 +27,7 @@ final class LinuxError {
     static final long NOT_A_SOCKET = -88;
     static final long NO_DESTINATION = -89;
     static final long TOO_LONG = -90;
+    static final long WRONG_TYPE = -91;
     static final long NO_OPTION = -92;
     static final long NO_PROTOCOL = -93;
     static final long NOT_SUPPORTED = -95;

@@ -2,8 +2,10 @@ package dev.ordeal.virtual.kernel;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,9 @@ final class LocalSocket extends Socket {
     private boolean inputShut;
     private boolean outputShut;
 
+    /// Whether the peer was closed with bytes unread, and no call has heard of it yet.
+    private boolean isReset;
+
     LocalSocket(LinuxProcess owner, int type) {
         super(owner.program, SocketName.LOCAL, type);
         this.owner = owner;
@@ -57,10 +62,11 @@ final class LocalSocket extends Socket {
 
     @Override
     long bind(LinuxThread thread, long at, int size) {
+        String given = SocketName.local(thread.memory(), at, size);
         if (!name.isEmpty()) {
-            return LinuxError.INVALID;
+            return given.isEmpty() ? 0 : LinuxError.INVALID;
         }
-        String wanted = SocketName.local(thread.memory(), at, size);
+        String wanted = given.isEmpty() ? freeName() : given;
         String absolute = place(thread, wanted, false);
         if (!absolute.startsWith("@")) {
             long made = makeFile(absolute);
@@ -76,8 +82,24 @@ final class LocalSocket extends Socket {
         return 0;
     }
 
+    /// For a socket that leaves its name to the kernel.
+    private String freeName() {
+        MachineState machine = MachineState.of(program.host);
+        String free;
+        do {
+            free = "@" + HexFormat.of().toHexDigits(machine.namesGiven++, 5);
+        } while (machine.sockets.containsKey(free));
+        return free;
+    }
+
     @Override
     long listen(int most) {
+        if (type() == DATAGRAM) {
+            return LinuxError.NOT_SUPPORTED;
+        }
+        if (name.isEmpty() || peer != null) {
+            return LinuxError.INVALID;
+        }
         listens = true;
         return 0;
     }
@@ -125,6 +147,9 @@ final class LocalSocket extends Socket {
             return wanted.startsWith("@") || Linux.exists(program.files.paths().real(wanted))
                     ? LinuxError.REFUSED
                     : LinuxError.NO_ENTRY;
+        }
+        if (there.type() != type()) {
+            return wanted.startsWith("@") ? LinuxError.REFUSED : LinuxError.WRONG_TYPE;
         }
         if (type() == DATAGRAM) {
             peer = there;
@@ -176,7 +201,7 @@ final class LocalSocket extends Socket {
 
     @Override
     int ready() {
-        int ready = readyByEnds(inputShut, outputShut);
+        int ready = readyByEnds(inputShut, outputShut) | (isReset ? ERROR : 0);
         if (listens) {
             return ready | (backlog.isEmpty() ? 0 : IN);
         }
@@ -185,6 +210,13 @@ final class LocalSocket extends Socket {
             return ready | OUT | (type() == STREAM ? HANGUP : 0);
         }
         return ready | (peer.arrived.room() > 0 || peer.isClosed() ? OUT : 0);
+    }
+
+    @Override
+    int takeError() {
+        int error = isReset ? (int) -LinuxError.RESET : 0;
+        isReset = false;
+        return error;
     }
 
     @Override
@@ -197,6 +229,12 @@ final class LocalSocket extends Socket {
 
     @Override
     long receive(Memory memory, List<Memory.Piece> to, int flags, Envelope envelope) {
+        if (peer == null && type() != DATAGRAM) {
+            return type() == STREAM ? LinuxError.INVALID : LinuxError.NOT_CONNECTED;
+        }
+        if (isReset && (type() == PACKETS || arrived.size() == 0)) {
+            return -takeError();
+        }
         int room = Memory.size(to);
         int size;
         String sender;
@@ -323,9 +361,13 @@ final class LocalSocket extends Socket {
     @Override
     void close() {
         program.localSockets().remove(path, this);
-        backlog.forEach(each -> {
+        if (peer != null && type() != DATAGRAM) {
+            peer.isReset = arrived.size() > 0 || !packets.isEmpty();
+        }
+        for (LocalSocket each : backlog) {
             each.release();
-        });
+            Objects.requireNonNull(each.peer).isReset = true;
+        }
         parcels.dropAll();
         gives(List.of());
         tellPeer(true, true);

@@ -16,6 +16,10 @@ final class MachineState {
     final Locks locks = new Locks();
     final NamedPipes pipes = new NamedPipes();
     final Map<String, LocalSocket> sockets = new HashMap<>();
+    final List<TcpSocket> boundSockets = new ArrayList<>();
+
+    /// How many local sockets have left their names to the kernel.
+    int namesGiven;
 
     /// Those that wait for news of its files.
     private final List<FileNews> news = new ArrayList<>(0);

@@ -216,13 +216,18 @@ final class SocketCalls {
         if (socket instanceof UdpSocket udp) {
             sent =
                     udp.send(
-                            memory.gather(from),
+                            memory.gather(DescriptorCalls.part(from)),
                             isNamed ? SocketName.internet(memory, to.name) : null,
                             to.notes);
         } else if (isNamed
                 && socket instanceof LocalSocket local
                 && local.type() == Socket.DATAGRAM) {
-            sent = local.send(thread, memory.gather(from), to.name, to.nameSize);
+            sent =
+                    local.send(
+                            thread,
+                            memory.gather(DescriptorCalls.part(from)),
+                            to.name,
+                            to.nameSize);
             if (sent == Calls.WAITS) {
                 return descriptors.waits(thread, socket, doesNotWait);
             }
@@ -323,6 +328,9 @@ final class SocketCalls {
     private long receiveAll(LinuxThread thread, Socket socket, List<Memory.Piece> to) {
         int size = Memory.size(to);
         while (thread.transferred < size) {
+            if (thread.transferred > 0 && socket.hasFailed() && socket.available() == 0) {
+                return thread.transferred; // The next call hears why.
+            }
             long received = socket.read(thread.memory(), Memory.behind(to, thread.transferred));
             if (received == Calls.WAITS) {
                 received = descriptors.waits(thread, socket, false);

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A TCP socket, on the simulated network.
@@ -25,7 +26,7 @@ final class TcpSocket extends Socket {
     /// Whether the last attempt to connect failed. The socket then looks as if its connection had ended, and can connect again.
     private boolean failed;
 
-    /// Whether `SO_ERROR` has said why the connection broke.
+    /// Whether a call has heard why the connection broke. For later ones it has merely ended.
     private boolean toldOfBreak;
 
     /// Whether reading waits no more. What arrives can still be read.
@@ -70,12 +71,29 @@ final class TcpSocket extends Socket {
         if (hasPort() || !speaks(anywhere(), at)) {
             return LinuxError.INVALID;
         }
+        List<TcpSocket> others = MachineState.of(program.host).boundSockets;
+        Predicate<Binding> isHeld =
+                wanted -> others.stream().anyMatch(each -> each.keepsOut(this, wanted));
         try {
-            bound = net().free(program, binding(at)).at();
+            bound = net().free(program, binding(at), isHeld).at();
+            others.add(this);
             return 0;
         } catch (IOException e) {
             return LinuxError.of(e);
         }
+    }
+
+    /// Whether it holds a port that another socket wants, also if it does not listen.
+    private boolean keepsOut(TcpSocket other, Binding wanted) {
+        return bound != null
+                && !program.isDead()
+                && binding(bound).overlaps(wanted)
+                && !bothHave(other, SocketOption.SO_REUSEADDR)
+                && !bothHave(other, SocketOption.SO_REUSEPORT);
+    }
+
+    private boolean bothHave(TcpSocket other, SocketOption option) {
+        return options.isOn(option) && other.options.isOn(option);
     }
 
     private Binding binding(InetSocketAddress at) {
@@ -167,7 +185,9 @@ final class TcpSocket extends Socket {
             return takeRefusal();
         }
         toldOfBreak = true;
-        return (int) -LinuxError.of(connection.failure());
+        long error = LinuxError.of(connection.failure());
+        boolean followsEnd = error == LinuxError.RESET && connection.hasEnded();
+        return (int) -(followsEnd ? LinuxError.BROKEN_PIPE : error);
     }
 
     private int takeRefusal() {
@@ -215,7 +235,7 @@ final class TcpSocket extends Socket {
         }
         int ready = (connection.canRead() ? IN : 0) | (connection.canWrite() ? OUT : 0);
         if (connection.isBroken()) {
-            return ready | ERROR | HANGUP | PEER_CLOSED;
+            return ready | (toldOfBreak ? 0 : ERROR) | HANGUP | PEER_CLOSED;
         }
         return ready | readyByEnds(inputShut || connection.hasEnded(), connection.isOutputShut());
     }
@@ -248,7 +268,7 @@ final class TcpSocket extends Socket {
         int size = Math.min(Memory.size(to), connection.available());
         if (size == 0) {
             if (Memory.size(to) > 0 && connection.isBroken()) {
-                return LinuxError.of(connection.failure());
+                return connection.hasEnded() ? 0 : -takeError();
             }
             return Memory.size(to) == 0 || inputShut || connection.canRead() ? 0 : Calls.WAITS;
         }
@@ -290,6 +310,9 @@ final class TcpSocket extends Socket {
         if (connection.isRefused()) {
             return -takeRefusal();
         }
+        if (connection.isBroken() && !toldOfBreak) {
+            return -takeError();
+        }
         try {
             int written = connection.write(ByteBuffer.wrap(bytes));
             return written == 0 && bytes.length > 0 ? Calls.WAITS : written;
@@ -307,7 +330,7 @@ final class TcpSocket extends Socket {
             }
             return 0;
         }
-        if (connection == null || connection.isRefused()) {
+        if (connection == null || connection.isRefused() || connection.isBroken()) {
             return LinuxError.NOT_CONNECTED;
         }
         if (!connection.isAnswered()) {
@@ -367,6 +390,7 @@ final class TcpSocket extends Socket {
 
     @Override
     void close() {
+        MachineState.of(program.host).boundSockets.remove(this);
         if (listener != null) {
             net().unlisten(listener);
         }

@@ -19,7 +19,7 @@ public record Binding(InetSocketAddress at, boolean shared, boolean onlyIpv6) {
     }
 
     /// Whether both, on one machine, would get the same packets.
-    boolean overlaps(Binding other) {
+    public boolean overlaps(Binding other) {
         return at.getPort() == other.at.getPort()
                 && (covers(other.at.getAddress()) || other.covers(at.getAddress()));
     }

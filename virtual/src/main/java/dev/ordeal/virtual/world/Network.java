@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The simulated network. Every node is a machine with a name and addresses of its own, and links between machines can be cut and slowed.
@@ -104,7 +105,15 @@ public final class Network {
 
     /// Where a socket is bound that asks for this; port 0 becomes a free one.
     public Binding free(Node node, Binding wanted) throws BindException {
-        return machines.free(node.host, wanted, each -> listeners.isTaken(node.host, each));
+        return free(node, wanted, each -> false);
+    }
+
+    /// The same where sockets hold ports without listening.
+    ///
+    /// @param isHeld whether one of them is in the way
+    public Binding free(Node node, Binding wanted, Predicate<Binding> isHeld) throws BindException {
+        return machines.free(
+                node.host, wanted, isHeld.or(each -> listeners.isTaken(node.host, each)));
     }
 
     /// Accepts connections at an address, alone.

@@ -24,7 +24,8 @@ final class AsRealIT {
 
     private List<String> real(List<String> command) throws IOException, InterruptedException {
         Path own = Files.createDirectories(folder.resolve("real"));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(own.toFile());
+        ProcessBuilder builder = new ProcessBuilder("/usr/bin/env").directory(own.toFile());
+        builder.command().addAll(command); // It is looked for in the same path as in virtual time.
         builder.redirectErrorStream(true).environment().clear();
         builder.environment().putAll(SimulatedMachines.ENVIRONMENT);
         Process process = builder.start();
@@ -91,7 +92,7 @@ final class AsRealIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"shutdown.py", "senders.py", "options.py"})
+    @ValueSource(strings = {"shutdown.py", "senders.py", "options.py", "resets.py", "names.py"})
     void sockets(String name) throws IOException, InterruptedException {
         pythonPrograms(name);
     }
