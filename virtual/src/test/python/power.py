@@ -4,10 +4,11 @@ import ctypes
 import errno
 import os
 import sys
+import time
 
 PAGE = 4096
 READ, WRITE, SHARED, PRIVATE, MAY_MOVE, LATER, NOW = 1, 2, 1, 2, 1, 1, 4
-NO_REPLACE, EXCHANGE, HERE, PUNCH = 1, 2, -100, 3
+NO_REPLACE, EXCHANGE, WHITEOUT, HERE, PUNCH = 1, 2, 4, -100, 3
 NEW = b"n" * PAGE
 
 libc = ctypes.CDLL(None, use_errno=True)
@@ -60,6 +61,25 @@ def unmapped():
     os.fsync(data)
     store(memory, 1)
     call("munmap", memory, 2 * PAGE)
+
+
+def old_in_memory():
+    memory = mapped(2)
+    store(memory, 0)
+    time.sleep(35)
+    store(memory, 1)
+
+
+def old_when_the_power_goes():
+    store(mapped(2), 0)
+    time.sleep(4)
+    store(mapped(2), 1)
+    os.execv("/bin/sleep", ["sleep", "35"])
+
+
+def young_in_memory():
+    store(mapped(2), 0)
+    time.sleep(4)
 
 
 def only_begun():
@@ -135,6 +155,39 @@ def failed_renames():
     os.fsync(os.open(".", os.O_RDONLY))
 
 
+def exchange(one, other):
+    assert call("renameat2", HERE, one, HERE, other, EXCHANGE) == 0
+
+
+def exchanged():
+    synced("other", NEW)
+    exchange(b"data", b"other")
+    assert os.path.getsize("data") == PAGE
+
+
+def exchanged_before_its_sync():
+    file = synced("other", NEW)
+    os.write(file, NEW)
+    exchange(b"data", b"other")
+    os.fsync(data)
+
+
+def folders_exchanged():
+    os.mkdir("first")
+    os.mkdir("second")
+    os.rename("data", "first/file")
+    os.symlink("first/file", "data")
+    file = synced("second/file", NEW + NEW)
+    exchange(b"first", b"second")
+    os.fsync(data)
+    os.ftruncate(file, 0)
+
+
+def synced_in_memory():
+    os.unlink("data")
+    synced("/dev/shm/data", NEW)
+
+
 def link_replaced():
     os.mkdir("first")
     os.rename("data", "first/file")
@@ -147,7 +200,7 @@ def link_replaced():
 
 def unknown_ways():
     synced("other", b"x")
-    assert call("renameat2", HERE, b"data", HERE, b"other", EXCHANGE) < 0
+    assert call("renameat2", HERE, b"data", HERE, b"other", WHITEOUT) < 0
     assert libc.open(b".", os.O_TMPFILE | os.O_WRONLY, 0o600) < 0 and ctypes.get_errno() == errno.EOPNOTSUPP
     assert libc.open(b"\xff", os.O_CREAT | os.O_WRONLY, 0o600) < 0 and ctypes.get_errno() == errno.EILSEQ
     assert libc.mkdir(b"x/" * 5000, 0o700) < 0 and ctypes.get_errno() == errno.ENAMETOOLONG

@@ -37,6 +37,7 @@ final class FileCalls {
     private final NameCalls names;
     private final MachineState machine;
     private final FileView view;
+    private final Locks locks;
     private final long begun;
 
     FileCalls(LinuxProgram program, LinuxProgram.Folders folders) {
@@ -44,6 +45,8 @@ final class FileCalls {
         paths = new Paths(folders);
         machine = MachineState.of(program.host);
         view = machine.view;
+        locks = Locks.of(program.network());
+        program.disk.keepsInMemory(paths.inMemory());
         disk = new DiskCalls(program, paths, view);
         names = new NameCalls(program, paths, machine);
         begun = program.time(0);
@@ -54,7 +57,7 @@ final class FileCalls {
     }
 
     Locks locks() {
-        return machine.locks;
+        return locks;
     }
 
     long answer(LinuxThread thread) {

@@ -213,6 +213,7 @@ final class LinuxProcess {
         }
         closeMemory();
         Linux.close(handle);
+        program.files.locks().ended(this);
     }
 
     @Override

@@ -1,15 +1,20 @@
 package dev.ordeal.virtual.kernel;
 
+import dev.ordeal.virtual.world.Network;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Locks of files. The kernel keeps them, but nobody waits in it.
+/// Locks of files. The kernel keeps them, but nobody waits in it. All machines of a world share them, because each can lock a file that
+/// it only reads.
 final class Locks {
+    private static final Map<Network, Locks> ALL = new WeakHashMap<>();
+
     // Of flock
     private static final int DO_NOT_WAIT = 4;
 
@@ -43,6 +48,10 @@ final class Locks {
     /// Who waits, and the process that it waits for.
     private final Map<LinuxThread, Integer> waiting = new LinkedHashMap<>();
 
+    static Locks of(Network machines) {
+        return ALL.computeIfAbsent(machines, each -> new Locks());
+    }
+
     /// Whether a command of `fcntl` takes or gives back a lock.
     static boolean isSetBy(int command) {
         return command == SET
@@ -75,7 +84,6 @@ final class Locks {
         if (file < 0) {
             return Calls.BY_KERNEL;
         }
-        holders.keySet().removeIf(each -> each.process.over);
         holders.put(new Holder(thread.process, descriptor), FileView.inode(file));
         long answer = wanted[0] == FREE ? Calls.BY_KERNEL : take(thread, file, wanted);
         Linux.close(file);
@@ -161,7 +169,13 @@ final class Locks {
         return Calls.WAITS;
     }
 
-    /// A lock may be free now: it was given back, or a file or a process is gone.
+    /// A process has ended, by itself or with its node.
+    void ended(LinuxProcess process) {
+        holders.keySet().removeIf(each -> each.process == process);
+        givenBack();
+    }
+
+    /// A lock may be free now: it was given back, or a file is closed.
     void givenBack() {
         if (!waiting.isEmpty()) {
             List<LinuxThread> woken = List.copyOf(waiting.keySet());

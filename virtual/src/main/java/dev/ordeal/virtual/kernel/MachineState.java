@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 
-/// What all programs of a machine share, also those that follow each other: what its files look like, their locks, and the pipes and sockets
+/// What all programs of a machine share, also those that follow each other: what its files look like, and the pipes and sockets
 /// that have names in its folders.
 final class MachineState {
     private static final Map<Host, MachineState> ALL = new WeakHashMap<>();
 
     final FileView view = new FileView();
-    final Locks locks = new Locks();
     final NamedPipes pipes = new NamedPipes();
     final Map<String, LocalSocket> sockets = new HashMap<>();
     final List<TcpSocket> boundSockets = new ArrayList<>();

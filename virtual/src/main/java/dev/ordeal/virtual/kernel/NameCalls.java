@@ -22,6 +22,7 @@ final class NameCalls {
     private static final int REMOVES_FOLDER = 0x200;
     private static final int FOLLOWS = 0x400;
     private static final int DO_NOT_REPLACE = 1;
+    private static final int EXCHANGE = 2;
 
     private final LinuxProgram program;
     private final Paths paths;
@@ -100,7 +101,7 @@ final class NameCalls {
             return Calls.BY_KERNEL;
         }
         program.passes(DiskCalls.CHANGE_NANOS);
-        if (isNew && !hasRoom()) {
+        if (isNew && !hasRoom(path)) {
             return DiskCalls.error(disk);
         }
         disk.opens(path, creates, truncates);
@@ -126,7 +127,10 @@ final class NameCalls {
         return KernelFiles.isKernels(name) ? LinuxError.READ_ONLY : Calls.BY_KERNEL;
     }
 
-    private boolean hasRoom() {
+    private boolean hasRoom(Path path) {
+        if (disk.isInMemory(path)) {
+            return true;
+        }
         try {
             disk.checkWrite(null, 0);
             return true;
@@ -158,7 +162,7 @@ final class NameCalls {
         if (path == null || FileView.kind(path) != FileView.Kind.MISSING) {
             return Calls.BY_KERNEL;
         }
-        if (!hasRoom()) {
+        if (!hasRoom(path)) {
             return DiskCalls.error(disk);
         }
         disk.createsName(path);
@@ -177,7 +181,7 @@ final class NameCalls {
         if (from == null || to == null || areApart(fromName, toName)) {
             return Calls.BY_KERNEL;
         }
-        if (!hasRoom()) {
+        if (!hasRoom(to)) {
             return DiskCalls.error(disk);
         }
         disk.links(from, to);
@@ -206,8 +210,8 @@ final class NameCalls {
     }
 
     private long rename(LinuxThread thread, String fromName, String toName, int flags) {
-        if ((flags & ~DO_NOT_REPLACE) != 0) {
-            program.lacks("RENAME_EXCHANGE or RENAME_WHITEOUT");
+        if ((flags & ~(DO_NOT_REPLACE | EXCHANGE)) != 0) {
+            program.lacks("RENAME_WHITEOUT");
             return LinuxError.INVALID;
         }
         Path from = paths.onDisk(fromName);
@@ -215,12 +219,30 @@ final class NameCalls {
         if (from == null || to == null || areApart(fromName, toName) || to.startsWith(from)) {
             return Calls.BY_KERNEL;
         }
+        if ((flags & EXCHANGE) != 0) {
+            return exchange(thread, from, to);
+        }
         boolean isFolder = FileView.kind(from) == FileView.Kind.FOLDER;
         if (FileView.kind(to) == FileView.Kind.MISSING || (flags == 0 && canGo(to, isFolder))) {
             disk.renames(from, to);
             thread.afterwards(() -> {
                 touch(from.getParent());
                 touch(to.getParent());
+            });
+        }
+        return Calls.BY_KERNEL;
+    }
+
+    /// Nothing is lost by it, so the disk can be told afterwards: not each real file system can do it.
+    private long exchange(LinuxThread thread, Path one, Path other) {
+        if (FileView.kind(one) != FileView.Kind.MISSING) {
+            FileView.Inode before = FileView.inode(one);
+            thread.afterwards(() -> {
+                if (!FileView.inode(one).equals(before)) {
+                    disk.exchanged(one, other);
+                    touch(one.getParent());
+                    touch(other.getParent());
+                }
             });
         }
         return Calls.BY_KERNEL;

@@ -65,6 +65,11 @@ final class Paths {
         return machine.resolve(path.equals("/dev/shm") ? "shm" : "tmp").toString();
     }
 
+    /// Where the supervisor finds the folder that a real machine has in its memory.
+    Path inMemory() {
+        return Path.of(own("/dev/shm"));
+    }
+
     /// A path as the supervisor finds it.
     String real(String path) {
         String mount = mount(path);

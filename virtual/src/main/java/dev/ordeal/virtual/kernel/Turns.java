@@ -65,6 +65,7 @@ final class Turns {
 
     /// Answers the call of a thread, and lets it run until the next one, several times.
     void take(LinuxThread thread) {
+        program.disk.runs();
         Spin spin = thread.spin;
         if (spin != null) {
             looksAgain(thread, spin);
@@ -426,7 +427,6 @@ final class Turns {
         process.borrowedFrom = null;
         List<LinuxProcess> orphans = processes.children(process);
         processes.ended(process);
-        program.files.locks().givenBack();
         awaitTurn(borrowedFrom);
         if (processes.alive().isEmpty()) {
             program.over();

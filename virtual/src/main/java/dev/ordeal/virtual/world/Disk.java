@@ -11,10 +11,12 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The disk of one machine. Its files are real files; it remembers what a loss of power would undo: bytes ([DiskFile]) and names
@@ -28,6 +30,15 @@ public final class Disk {
 
     /// Files that only seem to be on it.
     private final Set<Path> elsewhere = new HashSet<>();
+
+    /// A folder that the machine has in its memory; null if it has none.
+    private @Nullable Path memory;
+
+    /// When the kernel next writes a mapped file by itself, at the earliest.
+    private long mappedWritten = Long.MAX_VALUE;
+
+    /// Whether it hears of each moment at which a program [runs][#runs].
+    private boolean hearsOfRuns;
 
     private final BadMoment badMoment = new BadMoment();
     private Duration extra = Duration.ZERO;
@@ -86,6 +97,19 @@ public final class Disk {
         elsewhere.add(path);
     }
 
+    /// Leaves a folder to the memory of the machine: the faults of the disk spare it, and a loss of power empties it.
+    public void keepsInMemory(Path folder) {
+        memory = folder;
+    }
+
+    public boolean isInMemory(Path path) {
+        return memory != null && path.startsWith(memory);
+    }
+
+    private boolean isElsewhere(Path path) {
+        return elsewhere.contains(path) || isInMemory(path);
+    }
+
     /// Whether writes need [#checkWrite], or take longer.
     public boolean isSick() {
         return full || failing || isSlow();
@@ -124,6 +148,9 @@ public final class Disk {
     /// @param kept how much of what was not safe has reached the disk all the same, from 0 to 1
     public String losePower(double kept) {
         badMoment.over();
+        if (hearsOfRuns) {
+            runs();
+        }
         Map<Path, Long> sizes = new TreeMap<>();
         List<String> lost = new ArrayList<>();
         work(() -> {
@@ -136,6 +163,7 @@ public final class Disk {
                 file.close();
             }
             files.clear();
+            emptyMemory();
             int undone = names.undo(nanos.getAsLong(), kept, random);
             // Without its name, nothing of a file is left.
             sizes.forEach((path, size) ->
@@ -149,7 +177,31 @@ public final class Disk {
         return String.join(", ", lost);
     }
 
+    private void emptyMemory() throws IOException {
+        if (memory != null) {
+            try (Stream<Path> all = Files.list(memory)) {
+                for (Path each : all.toList()) {
+                    Names.delete(each);
+                }
+            }
+        }
+    }
+
     // What programs do; each is told before it happens
+
+    /// A program goes on, and may write to mapped files unseen. Those that the kernel has written meanwhile are safe as they are now. Where
+    /// nobody tells the disk of this, mapped files are safe only after a sync.
+    public void runs() {
+        hearsOfRuns = true;
+        if (nanos.getAsLong() >= mappedWritten) {
+            mappedWritten = Long.MAX_VALUE;
+            work(() -> {
+                for (DiskFile file : files.values()) {
+                    mappedWritten = Math.min(mappedWritten, file.agesMapped());
+                }
+            });
+        }
+    }
 
     private DiskFile file(Path path) {
         DiskFile known = files.get(path);
@@ -181,7 +233,7 @@ public final class Disk {
 
     /// A file is opened to be written.
     public void opens(Path path, boolean creates, boolean truncates) {
-        if (elsewhere.contains(path)) {
+        if (isElsewhere(path)) {
             return;
         }
         work(() -> {
@@ -199,7 +251,7 @@ public final class Disk {
 
     /// A file was opened to be written. What is written to it is told with what this returns, because its name can change.
     public DiskFile opened(Path path) {
-        if (elsewhere.contains(path)) {
+        if (isElsewhere(path)) {
             DiskFile file = new DiskFile(path, nanos, random);
             file.isElsewhere = true;
             return file;
@@ -259,6 +311,9 @@ public final class Disk {
     }
 
     public void synced(DiskFile file) {
+        if (isInMemory(file.path)) {
+            return;
+        }
         work(() -> {
             file.synced();
             syncedNames();
@@ -285,10 +340,14 @@ public final class Disk {
     /// A part of a file becomes memory of a program, which writes to it as it likes.
     public void maps(DiskFile file, long from, long to) {
         work(() -> file.maps(from, to));
+        mappedWritten = 0; // It is looked up when a program goes on.
     }
 
     /// A program syncs a part of a file that is its memory.
     public void synced(DiskFile file, long from, long to) {
+        if (isInMemory(file.path)) {
+            return;
+        }
         work(() -> {
             file.synced(from, to);
             syncedNames();
@@ -298,7 +357,7 @@ public final class Disk {
     /// A file, a link or a folder is about to be created.
     public void createsName(Path path) {
         work(() -> {
-            if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !elsewhere.contains(path)) {
+            if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !isElsewhere(path)) {
                 names.creates(nanos.getAsLong(), path);
             }
         });
@@ -308,16 +367,14 @@ public final class Disk {
     public void links(Path from, Path to) {
         boolean isNew = !Files.exists(to, LinkOption.NOFOLLOW_LINKS);
         createsName(to);
-        if (isNew
-                && Files.isRegularFile(from, LinkOption.NOFOLLOW_LINKS)
-                && !elsewhere.contains(from)) {
+        if (isNew && Files.isRegularFile(from, LinkOption.NOFOLLOW_LINKS) && !isElsewhere(from)) {
             files.put(to, file(from));
         }
     }
 
     public void deletes(Path path) {
         work(() -> {
-            if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+            if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !isInMemory(path)) {
                 names.deletes(nanos.getAsLong(), path, takesName(path));
             }
         });
@@ -350,6 +407,7 @@ public final class Disk {
         work(() -> {
             if (!Files.exists(from, LinkOption.NOFOLLOW_LINKS)
                     || from.equals(to)
+                    || isInMemory(from)
                     || areOneFile(from, to)) {
                 return;
             }
@@ -359,17 +417,36 @@ public final class Disk {
                 moved.synced();
             }
             names.renames(nanos.getAsLong(), from, to, takesName(to));
-            for (Path name : List.copyOf(files.keySet())) {
-                if (name.startsWith(from)) {
-                    DiskFile file = java.util.Objects.requireNonNull(files.remove(name));
-                    Path next = name.equals(from) ? to : to.resolve(from.relativize(name));
-                    if (file.path.equals(name)) {
-                        file.path = next;
-                    }
-                    files.put(next, file);
-                }
-            }
+            files.putAll(move(from, to));
         });
+    }
+
+    /// Two files or folders have changed places. Unlike a rename, that does not bring their bytes to the disk first.
+    public void exchanged(Path one, Path other) {
+        if (!isInMemory(one)) {
+            work(() -> names.exchanged(nanos.getAsLong(), one, other));
+            Map<Path, DiskFile> moved = move(one, other);
+            moved.putAll(move(other, one));
+            files.putAll(moved);
+        }
+    }
+
+    /// Takes out what is known of the files at a name and below it.
+    ///
+    /// @return the same by their new names
+    private Map<Path, DiskFile> move(Path from, Path to) {
+        Map<Path, DiskFile> moved = new TreeMap<>();
+        for (Path name : List.copyOf(files.keySet())) {
+            if (name.startsWith(from)) {
+                DiskFile file = Objects.requireNonNull(files.remove(name));
+                Path next = name.equals(from) ? to : to.resolve(from.relativize(name));
+                if (file.path.equals(name)) {
+                    file.path = next;
+                }
+                moved.put(next, file);
+            }
+        }
+        return moved;
     }
 
     /// The processes that wrote are gone.

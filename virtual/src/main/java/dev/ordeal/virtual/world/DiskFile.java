@@ -140,6 +140,19 @@ public final class DiskFile {
         }
     }
 
+    /// Notices that the kernel has written a mapped file. No program has run since it did.
+    ///
+    /// @return when it does so next
+    long agesMapped() throws IOException {
+        if (mapped == null) {
+            return Long.MAX_VALUE;
+        }
+        if (nanos.getAsLong() >= written) {
+            synced();
+        }
+        return written;
+    }
+
     /// Notices that the kernel has written what changed. It cannot see when a program writes to memory, and so leaves that unsafe.
     void ages() throws IOException {
         settle();

@@ -44,6 +44,8 @@ final class Names {
 
     private record Renamed(long nanos, Path from, Path to, @Nullable Kept gone) implements Change {}
 
+    private record Exchanged(long nanos, Path one, Path other) implements Change {}
+
     /// What has lost its name, and may get it back.
     private sealed interface Kept {}
 
@@ -111,6 +113,10 @@ final class Names {
         add(new Renamed(now, from, to, kept(to, replaced)));
     }
 
+    void exchanged(long now, Path one, Path other) throws IOException {
+        add(new Exchanged(now, one, other));
+    }
+
     private static @Nullable Kept kept(Path path, @Nullable DiskFile state) throws IOException {
         if (Files.isSymbolicLink(path)) {
             return new SymbolicLink(Files.readSymbolicLink(path));
@@ -156,11 +162,24 @@ final class Names {
             case Created created -> delete(created.path);
             case Deleted deleted -> restore(deleted.path, deleted.gone, kept);
             case Renamed renamed -> {
-                if (exists(renamed.to) && !exists(renamed.from)) {
-                    Files.move(renamed.to, renamed.from);
-                }
+                move(renamed.to, renamed.from);
                 restore(renamed.to, renamed.gone, kept);
             }
+            case Exchanged exchanged -> exchange(exchanged.one, exchanged.other);
+        }
+    }
+
+    /// One of them may be missing: a pipe or a socket that was deleted later does not return.
+    private static void exchange(Path one, Path other) throws IOException {
+        Path aside = one.resolveSibling(".ordeal-exchanged");
+        move(one, aside);
+        move(other, one);
+        move(aside, other);
+    }
+
+    private static void move(Path from, Path to) throws IOException {
+        if (exists(from) && !exists(to)) {
+            Files.move(from, to);
         }
     }
 
@@ -188,7 +207,8 @@ final class Names {
         }
     }
 
-    private static void delete(@Nullable Path path) throws IOException {
+    /// Deletes a file, or a folder with all in it.
+    static void delete(@Nullable Path path) throws IOException {
         if (path != null && exists(path)) {
             try (Stream<Path> all = Files.walk(path)) {
                 all.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);

@@ -58,6 +58,9 @@ final class PowerIT {
         "remapped, oo",
         "grown, oo0n0",
         "unmapped, no",
+        "old_in_memory, no",
+        "old_when_the_power_goes, nn",
+        "young_in_memory, oo",
         "only_begun, oo",
         "private_copy, oo",
         "one_descriptor_syncs, no",
@@ -70,6 +73,10 @@ final class PowerIT {
         "renamed_behind_a_link, ''",
         "only_its_later_name, n",
         "failed_renames, oo",
+        "exchanged, oo",
+        "exchanged_before_its_sync, n",
+        "folders_exchanged, nn",
+        "synced_in_memory, oo",
         "link_replaced, oo"
     })
     void exactlyWhatWasSyncedIsLeft(String way, String left)
@@ -87,7 +94,7 @@ final class PowerIT {
 
         assertThat(machines.printed)
                 .containsExactly(
-                        "ordeal: virtual time has no RENAME_EXCHANGE or RENAME_WHITEOUT",
+                        "ordeal: virtual time has no RENAME_WHITEOUT",
                         "ordeal: virtual time has no O_TMPFILE for files that get a name later",
                         "ordeal: virtual time has no file with this name: names must be UTF-8, and beyond ASCII Ordeal needs a locale such as LC_ALL=C.UTF-8");
     }
@@ -101,6 +108,22 @@ final class PowerIT {
         losePower(1);
 
         assertThat(machines.own("one").resolve("data")).hasContent("kept");
+    }
+
+    @Test
+    void sharedMemoryOutlivesProgramsAndAFullDiskButNoLossOfPower()
+            throws IOException, InterruptedException {
+        machines.world.net.host("one").disk.full(true);
+        run(
+                "one",
+                "/bin/sh",
+                "-c",
+                "cd /dev/shm; mkdir a; echo kept > a/b; mv a c; ln -s c d; sync");
+        run("one", "/bin/cat", "/dev/shm/d/b");
+        losePower(1);
+        run("one", "/bin/ls", "-A", "/dev/shm");
+
+        assertThat(machines.printed).containsExactly("kept");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.ordeal.virtual.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,10 @@ final class ProcessesIT {
     private static List<String> python(String name) {
         return List.of(
                 "python3", "-S", Path.of("src/test/python", name).toAbsolutePath().toString());
+    }
+
+    private static List<String> shell(String script) {
+        return List.of("/bin/sh", "-c", script);
     }
 
     private List<String> run(List<String> command) throws IOException, InterruptedException {
@@ -53,7 +58,7 @@ final class ProcessesIT {
                 trap 'echo handled' TTIN; kill -TTIN $$; wait
                 """;
 
-        assertThat(run(List.of("/bin/sh", "-c", script)))
+        assertThat(run(shell(script)))
                 .containsExactly(
                         "ordeal: virtual time has no signals that stop a process: signal 19 was refused",
                         "refused",
@@ -61,6 +66,29 @@ final class ProcessesIT {
                         "refused",
                         "handled",
                         "exit code 0");
+    }
+
+    @Test
+    void aLockIsFreeForAnotherMachineWhenItIsGivenBackOrItsOwnerIsKilled()
+            throws IOException, InterruptedException {
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        String locks = "exec 3< " + Files.createFile(folder.resolve("lock")) + "; ";
+        LinuxProgram first =
+                machines.start(
+                        "one",
+                        shell(
+                                locks
+                                        + "flock 3; sleep 10; flock -u 3; sleep 10; flock 3; sleep 99"));
+        LinuxProgram second =
+                machines.start(
+                        "two",
+                        shell(
+                                locks
+                                        + "for i in 1 2; do sleep 1; flock 3; date +%S; flock -u 3; sleep 10; done"));
+        var unused = machines.world.after(30_000_000_000L, () -> machines.world.crash(first));
+        machines.run(first, second);
+
+        assertThat(machines.printed).containsExactly("10", "30");
     }
 
     @Test
