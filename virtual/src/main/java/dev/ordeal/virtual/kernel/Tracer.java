@@ -26,9 +26,12 @@ final class Tracer {
 
     /// Whether a thread has stopped. Does not wait.
     static boolean hasStopped(int thread) {
-        return Linux.call(SystemCall.WAIT4, thread, WORD.address, ANY_THREAD | DO_NOT_WAIT, 0)
-                        == thread
-                && (WORD.getInt(0) & 0xff) == STOPPED;
+        return look(thread) == thread && (WORD.getInt(0) & 0xff) == STOPPED;
+    }
+
+    /// 0 if nothing has happened to a thread.
+    private static long look(int thread) {
+        return Linux.call(SystemCall.WAIT4, thread, WORD.address, ANY_THREAD | DO_NOT_WAIT, 0);
     }
 
     /// Whether the last thread stopped at an event at all, and not at a signal.
@@ -45,8 +48,15 @@ final class Tracer {
         return (WORD.getInt(0) >> 8) & 0xff;
     }
 
+    /// Waits until a thread has stopped, or is gone.
+    static void awaitStop(int thread, Waiting waiting) {
+        while (look(thread) == 0) {
+            waiting.pause(thread, "stop");
+        }
+    }
+
     static void awaitStop(int thread) {
-        long unused = Linux.call(SystemCall.WAIT4, thread, WORD.address, ANY_THREAD, 0);
+        awaitStop(thread, new Waiting());
     }
 
     /// The number of the new process or thread, or of the thread that started another program.

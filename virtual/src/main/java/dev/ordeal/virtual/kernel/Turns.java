@@ -270,8 +270,8 @@ final class Turns {
             return false;
         }
         Tracer.interrupt(thread.id);
-        while (!Tracer.hasStopped(thread.id)) {
-            Linux.giveWay();
+        for (Waiting waiting = new Waiting(); !Tracer.hasStopped(thread.id); ) {
+            waiting.pause(thread.id, "stop");
             int ready = filter.awaits(thread.process, 0);
             if ((ready & 1) != 0) {
                 receive(thread);
@@ -403,8 +403,8 @@ final class Turns {
         processes.remove(thread);
         if (thread.id != process.id) {
             String gone = "/proc/" + process.id + "/task/" + thread.id;
-            while (Linux.exists(gone)) {
-                Linux.giveWay();
+            for (Waiting waiting = new Waiting(); Linux.exists(gone); ) {
+                waiting.pause(thread.id, "end");
             }
         }
         if (thread.clearedAtEnd != 0) {

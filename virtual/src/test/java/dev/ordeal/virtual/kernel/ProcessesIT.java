@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,6 +106,19 @@ final class ProcessesIT {
 
         assertThat(machines.printed).endsWith("it spins");
         assertThat(program.exitCode()).isEqualTo(137);
+    }
+
+    @Test
+    void aThreadThatDoesNotStopIsNotAwaitedForEver() throws IOException {
+        var unused = new SimulatedMachines(folder, 1);
+        Process real = new ProcessBuilder("sleep", "100").start();
+        try {
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> Tracer.awaitStop((int) real.pid(), new Waiting(1_000_000)))
+                    .withMessage("the real thread " + real.pid() + " does not stop");
+        } finally {
+            real.destroyForcibly();
+        }
     }
 
     @Test
