@@ -15,6 +15,9 @@ final class Descriptors {
     /// What is known of the kernel's own descriptors, until they are closed.
     private final Map<Integer, @Nullable OpenFile> files = new TreeMap<>();
 
+    /// How many of those that are answered here were closed.
+    long closings;
+
     @Nullable Description get(long descriptor) {
         return open.get((int) descriptor);
     }
@@ -52,6 +55,7 @@ final class Descriptors {
         closedByExec.remove(descriptor);
         Description closed = open.remove(descriptor);
         if (closed != null) {
+            closings++;
             closed.release();
         }
     }

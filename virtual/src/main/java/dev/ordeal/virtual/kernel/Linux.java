@@ -73,13 +73,28 @@ final class Linux {
                 (MethodHandle)
                         linker.getMethod("downcallHandle", segment, descriptor, options.getClass())
                                 .invoke(here, function, type, options);
-        return MethodHandles.insertArguments(call, 0, segment(ERROR));
+        return MethodHandles.insertArguments(call, 0, segment(ERROR.address, ERROR.size()));
     }
 
-    private static Object segment(Scratch scratch) throws ReflectiveOperationException {
+    private static Object segment(long address, long size) throws ReflectiveOperationException {
         Class<?> segment = Class.forName("java.lang.foreign.MemorySegment");
-        Object at = segment.getMethod("ofAddress", long.class).invoke(null, scratch.address);
-        return segment.getMethod("reinterpret", long.class).invoke(at, (long) scratch.size());
+        Object at = segment.getMethod("ofAddress", long.class).invoke(null, address);
+        return segment.getMethod("reinterpret", long.class).invoke(at, size);
+    }
+
+    /// A file as memory that is shared, to read and to write, as long as this process lives.
+    static Scratch map(int file, int size) {
+        long address = call(SystemCall.MMAP, 0, size, 3, 1, file, 0);
+        if (address < 0) {
+            throw new IllegalStateException("cannot share memory: error " + -address);
+        }
+        try {
+            Method buffer =
+                    Class.forName("java.lang.foreign.MemorySegment").getMethod("asByteBuffer");
+            return new Scratch((ByteBuffer) buffer.invoke(segment(address, size)));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this JVM makes no system calls", e);
+        }
     }
 
     static long address(ByteBuffer direct) {
@@ -130,6 +145,12 @@ final class Linux {
 
     static boolean exists(String path) {
         return call(SystemCall.ACCESS, path(path), 0, 0) == 0;
+    }
+
+    /// When a file was last changed in any way, in nanoseconds; 0 if there is none.
+    static long changed(String path) {
+        long failure = call(SystemCall.STAT, path(path), SMALL.address, 0);
+        return failure < 0 ? 0 : SMALL.getLong(104) * 1_000_000_000L + SMALL.getLong(112);
     }
 
     /// Reads a part of a file.

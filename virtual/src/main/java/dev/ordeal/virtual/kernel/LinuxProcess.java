@@ -45,6 +45,9 @@ final class LinuxProcess {
     /// Where the program reads the time; 0 if it asks by system calls.
     long clock;
 
+    /// Null unless its program has [Detours].
+    @Nullable Batch batch;
+
     /// How often it may have been sent a signal. Its waiting threads have to look each time.
     long signalsSent;
 
@@ -192,6 +195,7 @@ final class LinuxProcess {
         timers.forEach(Alarm::close);
         timers.clear();
         space = newSpace;
+        batch = null;
         closeMemory();
     }
 

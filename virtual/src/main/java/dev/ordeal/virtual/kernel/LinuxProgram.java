@@ -64,6 +64,7 @@ public final class LinuxProgram extends Node {
     /// To be called once before simulations begin.
     public static void begins() {
         Launcher.begins();
+        Batch.begins();
     }
 
     /// Starts a program on the machine of this name.
@@ -173,9 +174,9 @@ public final class LinuxProgram extends Node {
         world.scheduler.ends(thread);
     }
 
-    /// Notes a step in the trace of the run.
-    void notes(long step) {
-        world.mix(step);
+    /// Notes a call in the trace of the run.
+    void notes(int call, long answer) {
+        world.mix(31L * call + (answer < -4096 ? 0 : answer));
     }
 
     /// What one of Linux' clocks shows.

@@ -66,6 +66,10 @@ record Memory(int process) {
         return bytes;
     }
 
+    byte[] bytes(MemoryMap.Region region) {
+        return bytes(region.from(), (int) (region.to() - region.from()));
+    }
+
     /// A structure, to take numbers out of it.
     ByteBuffer structure(long address, int size) {
         return ByteBuffer.wrap(bytes(address, size)).order(ByteOrder.LITTLE_ENDIAN);
@@ -165,8 +169,7 @@ record Memory(int process) {
         if (pieces.size() == 1) {
             return bytes(pieces.getFirst().address, pieces.getFirst().size);
         }
-        int size = pieces.stream().mapToInt(Piece::size).sum();
-        byte[] all = new byte[size];
+        byte[] all = new byte[size(pieces)];
         int at = 0;
         for (Piece each : pieces) {
             System.arraycopy(bytes(each.address, each.size), 0, all, at, each.size);
@@ -204,6 +207,10 @@ record Memory(int process) {
     }
 
     static int size(java.util.List<Piece> pieces) {
-        return pieces.stream().mapToInt(Piece::size).sum();
+        int size = 0;
+        for (int i = 0; i < pieces.size(); i++) {
+            size += pieces.get(i).size;
+        }
+        return size;
     }
 }

@@ -12,6 +12,11 @@ final class MemoryMap {
             return rights.charAt(2) == 'x';
         }
 
+        /// The same for all regions with the same part of a file, until the file is changed or another one gets its inode.
+        String content(int process) {
+            return file + "+" + offset + "@" + Linux.changed("/proc/" + process + "/root" + path());
+        }
+
         /// Its name as programs write it.
         String path() {
             return new String(name.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);

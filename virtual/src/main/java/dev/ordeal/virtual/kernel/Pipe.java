@@ -9,14 +9,20 @@ final class Pipe {
 
     final Bytes bytes = new Bytes(ROOM);
     private final List<PipeEnd> ends = new ArrayList<>(2);
+    private int readers;
+    private int writers;
 
     void add(PipeEnd end) {
         ends.add(end);
+        readers += end.reads ? 1 : 0;
+        writers += end.writes ? 1 : 0;
         changed(end);
     }
 
     void remove(PipeEnd end) {
         ends.remove(end);
+        readers -= end.reads ? 1 : 0;
+        writers -= end.writes ? 1 : 0;
         if (ends.isEmpty()) {
             bytes.clear(); // One with a name can be opened again.
         }
@@ -24,11 +30,11 @@ final class Pipe {
     }
 
     boolean hasReader() {
-        return ends.stream().anyMatch(each -> each.reads);
+        return readers > 0;
     }
 
     boolean hasWriter() {
-        return ends.stream().anyMatch(each -> each.writes);
+        return writers > 0;
     }
 
     /// Tells all others that one of them did something.

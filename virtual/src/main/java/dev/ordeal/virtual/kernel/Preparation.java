@@ -11,8 +11,8 @@ import java.util.SplittableRandom;
 /// What is changed in the memory of a program before its first instruction, so that nothing reaches it but by system calls: the functions
 /// of the kernel that tell the time without one, the random bytes that it starts with, and the processor's counter.
 final class Preparation {
-    private static final int RANDOM_BYTES = 25;
-    private static final int KERNEL_FUNCTIONS = 33;
+    private static final long RANDOM_BYTES = 25;
+    private static final long KERNEL_FUNCTIONS = 33;
 
     private static final byte[] CLOCK = Launcher.resource("clock-x86_64");
     private static final int CLOCK_DATA = 192;
@@ -37,34 +37,36 @@ final class Preparation {
 
     /// Prepares a program that has been loaded, and has not begun.
     static void of(LinuxProcess process, SplittableRandom random) {
-        ByteBuffer facts = auxiliary(process.id);
+        Map<Long, Long> facts = facts(process);
         process.clock = 0;
         process.scanned.clear();
-        while (facts.remaining() >= 16) {
-            long type = facts.getLong();
-            long value = facts.getLong();
-            if (type == RANDOM_BYTES) {
-                byte[] bytes = new byte[16];
-                random.nextBytes(bytes);
-                write(process, value, bytes);
-            } else if (type == KERNEL_FUNCTIONS) {
-                replaceFunctions(process, value);
-            }
+        Long functions = facts.get(KERNEL_FUNCTIONS);
+        if (functions != null) {
+            replaceFunctions(process, functions);
+        }
+        Long chance = facts.get(RANDOM_BYTES);
+        if (chance != null) {
+            byte[] bytes = new byte[16];
+            random.nextBytes(bytes);
+            write(process, chance, bytes);
         }
         stopCounters(process);
     }
 
-    private static ByteBuffer auxiliary(int process) {
-        int file = Linux.open("/proc/" + process + "/auxv", 0);
-        try {
-            return ByteBuffer.wrap(Linux.read(file, -1, 1024)).order(ByteOrder.LITTLE_ENDIAN);
-        } finally {
-            Linux.close(file);
+    /// What the kernel tells a new program, by the numbers of `getauxval`.
+    static Map<Long, Long> facts(LinuxProcess process) {
+        int file = Linux.open("/proc/" + process.id + "/auxv", 0);
+        ByteBuffer all = ByteBuffer.wrap(Linux.read(file, -1, 1024)).order(ByteOrder.LITTLE_ENDIAN);
+        Linux.close(file);
+        Map<Long, Long> facts = new HashMap<>();
+        while (all.remaining() >= 16) {
+            facts.put(all.getLong(), all.getLong());
         }
+        return facts;
     }
 
     /// Writes anywhere, also over code.
-    private static void write(LinuxProcess process, long at, byte... bytes) {
+    static void write(LinuxProcess process, long at, byte... bytes) {
         CODE.put(bytes, 0, bytes.length);
         long written =
                 Linux.call(
@@ -97,10 +99,11 @@ final class Preparation {
         functions(image)
                 .forEach((name, at) -> {
                     switch (name) {
-                        case "__vdso_clock_gettime" -> jump(process, base, at, place + GET_TIME);
+                        case "__vdso_clock_gettime" ->
+                                jump(process, base + at, base + place + GET_TIME);
                         case "__vdso_gettimeofday" ->
-                                jump(process, base, at, place + GET_TIME_OF_DAY);
-                        case "__vdso_time" -> jump(process, base, at, place + TIME);
+                                jump(process, base + at, base + place + GET_TIME_OF_DAY);
+                        case "__vdso_time" -> jump(process, base + at, base + place + TIME);
                         case "__vdso_getrandom" -> write(process, base + at, NOT_THERE);
                         case "__vdso_getcpu" -> call(process, base + at, SystemCall.GETCPU);
                         case "__vdso_clock_getres" ->
@@ -123,14 +126,14 @@ final class Preparation {
         return ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN).putLong(value).array();
     }
 
-    private static void jump(LinuxProcess process, long base, int from, int to) {
+    static void jump(LinuxProcess process, long from, long to) {
         write(
                 process,
-                base + from,
+                from,
                 ByteBuffer.allocate(5)
                         .order(ByteOrder.LITTLE_ENDIAN)
                         .put((byte) 0xe9)
-                        .putInt(to - from - 5)
+                        .putInt((int) (to - from - 5))
                         .array());
     }
 
@@ -207,17 +210,13 @@ final class Preparation {
     static void stopCounters(LinuxProcess process) {
         for (MemoryMap.Region region : MemoryMap.of(process.id)) {
             if (region.isCode()
+                    && !region.isShared()
                     && region.name().startsWith("/")
                     && process.scanned.add(region.from())) {
-                String code = region.file() + "+" + region.offset();
                 List<Reading> readings =
                         READINGS.computeIfAbsent(
-                                code,
-                                each ->
-                                        readings(
-                                                process.memory.bytes(
-                                                        region.from(),
-                                                        (int) (region.to() - region.from()))));
+                                region.content(process.id),
+                                each -> readings(process.memory.bytes(region)));
                 for (Reading each : readings) {
                     stop(process, region.from(), each);
                 }

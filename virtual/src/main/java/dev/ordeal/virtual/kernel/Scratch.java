@@ -13,7 +13,11 @@ final class Scratch {
     final long address;
 
     Scratch(int size) {
-        bytes = ByteBuffer.allocateDirect(size).order(ByteOrder.LITTLE_ENDIAN);
+        this(ByteBuffer.allocateDirect(size));
+    }
+
+    Scratch(ByteBuffer direct) {
+        bytes = direct.order(ByteOrder.LITTLE_ENDIAN);
         address = Linux.address(bytes);
     }
 
@@ -32,6 +36,10 @@ final class Scratch {
     Scratch putInt(int at, int value) {
         bytes.putInt(at, value);
         return this;
+    }
+
+    Scratch putInts(int at, int first, int second) {
+        return putLong(at, (long) second << 32 | Integer.toUnsignedLong(first));
     }
 
     Scratch putLong(int at, long value) {
@@ -53,9 +61,17 @@ final class Scratch {
         bytes.get(0, to, start, size);
     }
 
+    void put(int at, byte[] from) {
+        bytes.put(at, from);
+    }
+
     byte[] bytes(int size) {
+        return bytes(0, size);
+    }
+
+    byte[] bytes(int at, int size) {
         byte[] copy = new byte[size];
-        bytes.get(0, copy);
+        bytes.get(at, copy);
         return copy;
     }
 

@@ -10,7 +10,6 @@ final class Spin {
     private static final int GET_REGISTERS = 12;
     private static final int ONE_INSTRUCTION = 9;
     private static final int REGISTERS_BYTES = 216;
-    private static final int INSTRUCTION_POINTER = 128;
     private static final byte PUSH_FLAGS = (byte) 0x9c;
 
     /// Longer rounds are taken for work.
@@ -74,7 +73,7 @@ final class Spin {
     /// of being stepped.
     private static byte @Nullable [] registers(LinuxThread thread) {
         long unused = Linux.call(SystemCall.PTRACE, GET_REGISTERS, thread.id, 0, REGISTERS.address);
-        byte[] code = thread.memory().bytes(REGISTERS.getLong(INSTRUCTION_POINTER), 2);
+        byte[] code = thread.memory().bytes(REGISTERS.getLong(Tracer.NEXT_INSTRUCTION), 2);
         boolean isCall = code[0] == 0x0f && code[1] == 0x05;
         boolean keepsFlags = code[0] == PUSH_FLAGS || code[1] == PUSH_FLAGS;
         return isCall || keepsFlags ? null : REGISTERS.bytes(REGISTERS_BYTES);

@@ -286,6 +286,25 @@ final class TcpSocket extends Socket {
         }
     }
 
+    /// Whether a read gives what has arrived, a write takes what has room, and neither does anything else.
+    boolean isPlain() {
+        return nonblocking && !inputShut && connection != null && connection.isEstablished();
+    }
+
+    /// What has arrived, which stays there.
+    byte[] unread() {
+        return connection == null ? new byte[0] : connection.peek(connection.available());
+    }
+
+    /// Reads bytes that the program has already.
+    long skip(int size) {
+        try {
+            return connection == null ? 0 : connection.read(ByteBuffer.allocate(size));
+        } catch (IOException e) {
+            return LinuxError.of(e);
+        }
+    }
+
     @Override
     long write(Memory memory, List<Memory.Piece> from) {
         if (connection != null && isOpen() && !connection.canWrite()) {

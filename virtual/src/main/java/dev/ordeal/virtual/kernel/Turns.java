@@ -10,7 +10,7 @@ final class Turns {
     static final long BROKEN_PIPE_WITHOUT_SIGNAL = Long.MIN_VALUE + 2;
 
     /// The time that a call takes.
-    private static final long CALL_NANOS = 400;
+    static final long CALL_NANOS = 400;
 
     /// A thread makes at most so many calls before the scheduler draws again. Long turns keep the processor's caches warm.
     private static final int LONGEST_TURN = 32;
@@ -92,8 +92,14 @@ final class Turns {
                 thread.waits();
                 return;
             }
-            program.notes(31L * thread.call + (answer < -4096 ? 0 : answer));
-            if (!goesOn(thread, answer)) {
+            program.notes(thread.call, answer);
+            Batch batch = thread.process.batch;
+            if (batch != null && answer != Calls.BY_KERNEL && !yields && !thread.isHeld) {
+                batch.open(thread, turn);
+            }
+            boolean hasCalled = goesOn(thread, answer);
+            turn -= batch == null ? 0 : batch.close();
+            if (!hasCalled) {
                 return;
             }
             if (thread.isHeld) {
@@ -386,9 +392,33 @@ final class Turns {
         LinuxThread first = processes.executes(thread);
         Preparation.of(process, program.random);
         program.tellsTime(process);
-        Tracer.letGo(process.id);
-        awaitTurn(first);
+        Detours detours = Detours.of(process);
+        if (detours == null) {
+            Tracer.letGo(process.id);
+        } else {
+            beginsBatches(first, detours);
+        }
+        awaitTurn(first.isOver() ? null : first);
         return false;
+    }
+
+    /// The two calls by which a program gets the memory of its batches are no steps of the run.
+    private void beginsBatches(LinuxThread first, Detours detours) {
+        int descriptor = detours.divertBeginning();
+        Tracer.letGo(first.id);
+        if (!awaitCall(first)) {
+            return;
+        }
+        int unused = filter.add(first, Batch.FILE, false, descriptor);
+        answer(first, Calls.BY_KERNEL);
+        if (awaitCall(first)) {
+            long shared = first.arguments[1];
+            if (shared > 0) {
+                detours.leadTo(shared);
+                first.process.batch = new Batch(first.process);
+            }
+            answer(first, Calls.BY_KERNEL);
+        }
     }
 
     // Ends
@@ -423,6 +453,9 @@ final class Turns {
             return;
         }
         process.awaitEnd();
+        if (process.batch != null) {
+            int unused = process.batch.close();
+        }
         LinuxThread borrowedFrom = process.borrowedFrom;
         process.borrowedFrom = null;
         List<LinuxProcess> orphans = processes.children(process);

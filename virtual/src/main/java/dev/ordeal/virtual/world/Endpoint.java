@@ -117,6 +117,12 @@ public final class Endpoint {
         return refusal != null;
     }
 
+    /// Whether it is connected, and neither direction has ended.
+    public boolean isEstablished() {
+        boolean isOver = ended || inputShut || outputShut || closed || broken != null;
+        return answered && refusal == null && !isOver;
+    }
+
     /// Whether the peer has said that it writes no more.
     public boolean hasEnded() {
         return ended;

@@ -21,7 +21,7 @@ public final class Waiters {
     /// Something has changed. A waiter may remove itself, or others, who can still be called this time.
     public void wake() {
         if (!waiting.isEmpty()) {
-            for (Runnable each : waiting.toArray(Runnable[]::new)) {
+            for (Runnable each : new ArrayList<>(waiting)) {
                 each.run();
             }
         }

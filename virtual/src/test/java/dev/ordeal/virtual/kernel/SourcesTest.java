@@ -15,7 +15,7 @@ final class SourcesTest {
     void theProgramsInTheJarAreMadeOfTheirSources() throws Exception {
         String digests = new String(Launcher.resource("sources.sha256"), StandardCharsets.UTF_8);
         assertThat(digests.lines())
-                .hasSize(2)
+                .hasSize(4)
                 .allSatisfy(line -> {
                     String[] parts = line.split("\\s+", 2);
                     byte[] source = Files.readAllBytes(Path.of("src/main/c", parts[1]));

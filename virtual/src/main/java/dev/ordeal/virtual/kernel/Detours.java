@@ -1,0 +1,155 @@
+package dev.ordeal.virtual.kernel;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Leads the system calls of a program in Go through its [Batch]. Go reads each connection until nothing is left and polls before each
+/// wait, and it makes all those calls at two places. The instructions before them become a jump into the unused rest of the code's last
+/// page. A program in which these places are not found runs as it is, and only takes longer.
+final class Detours {
+    /// Code around a system call that is known.
+    ///
+    /// @param moved the last instructions before the call, which work at any address, and have room for a jump
+    private record Known(String before, String moved, String after) {
+        byte[] code() {
+            return HexFormat.of().parseHex(before + moved + "0f05" + after);
+        }
+    }
+
+    private static final List<Known> KNOWN =
+            List.of(
+                    // All calls of the package `syscall` since Go 1.19, and polls since 1.20.
+                    new Known("4989f24889fa", "4889ce4889df", "483d01f0ffff"),
+                    // Those of the package before.
+                    new Known("", "488b442408", "483d01f0ffff"),
+                    // Polls before.
+                    new Known("49c7c000000000", "b819010000", ""));
+
+    private static final int PAGE = 4096;
+    private static final int DETOUR_BYTES = 32;
+
+    /// Where the first instructions in `batch.c` have their data.
+    private static final int FIRST_DATA = 64;
+
+    // Of a program header
+    private static final int HEADER_BYTES = 56;
+    private static final int IS_LOADED = 1;
+    private static final int IS_CODE = 1;
+
+    /// @param call where the instruction of the call is, from the beginning of the code
+    private record Place(int call, int movedBytes) {}
+
+    private static final Map<String, List<Place>> PLACES = new HashMap<>();
+
+    private final LinuxProcess process;
+    private final long code;
+    private final long unused;
+    private final List<Place> places;
+
+    private Detours(LinuxProcess process, long code, long unused, List<Place> places) {
+        this.process = process;
+        this.code = code;
+        this.unused = unused;
+        this.places = places;
+    }
+
+    /// For a program that has been loaded, and that the [Tracer] holds; null if it gets none.
+    static @Nullable Detours of(LinuxProcess process) {
+        Map<Long, Long> facts = Preparation.facts(process);
+        long entry = facts.getOrDefault(9L /* AT_ENTRY */, 0L);
+        for (MemoryMap.Region region : MemoryMap.of(process.id)) {
+            if (region.isCode() && region.overlaps(entry, entry + 1)) {
+                List<Place> places =
+                        PLACES.computeIfAbsent(
+                                region.content(process.id),
+                                each -> places(process.memory.bytes(region)));
+                int room = places.isEmpty() ? 0 : room(process.memory, facts);
+                return room < Batch.ENTRY + places.size() * DETOUR_BYTES
+                        ? null
+                        : new Detours(process, region.from(), region.to() - room, places);
+            }
+        }
+        return null;
+    }
+
+    private static List<Place> places(byte[] code) {
+        List<Place> places = new ArrayList<>();
+        for (int call = 16; call < code.length - 16; call++) {
+            if (code[call] != 0x0f || code[call + 1] != 0x05) {
+                continue;
+            }
+            for (Known each : KNOWN) {
+                byte[] known = each.code();
+                int from = call - (each.before + each.moved).length() / 2;
+                if (Arrays.equals(code, from, from + known.length, known, 0, known.length)) {
+                    places.add(new Place(call, each.moved.length() / 2));
+                }
+            }
+        }
+        return places;
+    }
+
+    /// How many bytes follow the code in its last page; 0 if there is code in several parts.
+    private static int room(Memory memory, Map<Long, Long> facts) {
+        int count = facts.getOrDefault(5L /* AT_PHNUM */, 0L).intValue();
+        ByteBuffer headers =
+                memory.structure(facts.getOrDefault(3L /* AT_PHDR */, 0L), count * HEADER_BYTES);
+        List<Long> ends = new ArrayList<>();
+        for (int at = 0; at < headers.limit(); at += HEADER_BYTES) {
+            if (headers.getInt(at) == IS_LOADED && (headers.getInt(at + 4) & IS_CODE) != 0) {
+                ends.add(headers.getLong(at + 16) + headers.getLong(at + 40));
+            }
+        }
+        return ends.size() == 1 ? Math.floorMod(-ends.getFirst(), PAGE) : 0;
+    }
+
+    /// Lets the program map the shared memory before its first instruction. Its first call is `mmap` then, and its second one `close`.
+    ///
+    /// @return the descriptor that it expects the memory at
+    int divertBeginning() {
+        int free = 0;
+        while (Linux.exists("/proc/" + process.id + "/fd/" + free)) {
+            free++;
+        }
+        byte[] first = Arrays.copyOf(Batch.CODE, Batch.ENTRY);
+        filling(first)
+                .position(FIRST_DATA)
+                .putLong(free)
+                .putLong(Batch.SHARED_BYTES)
+                .putLong(Tracer.divert(process.id, unused));
+        Preparation.write(process, unused, first);
+        return free;
+    }
+
+    /// Changes the places.
+    ///
+    /// @param shared where the program has the shared memory
+    void leadTo(long shared) {
+        long at = unused + Batch.ENTRY;
+        for (Place each : places) {
+            long call = code + each.call;
+            long moved = call - each.movedBytes;
+            byte[] bytes = new byte[DETOUR_BYTES];
+            ByteBuffer detour = filling(bytes);
+            detour.put(process.memory.bytes(moved, each.movedBytes));
+            detour.put(HexFormat.of().parseHex("488d0d")); // lea rcx, [rip + …]
+            detour.putInt((int) (call - (at + detour.position() + Integer.BYTES)));
+            detour.put(HexFormat.of().parseHex("49bb")).putLong(shared + Batch.ENTRY); // mov r11, …
+            detour.put(HexFormat.of().parseHex("41ffe3")); // jmp r11
+            Preparation.write(process, at, bytes);
+            Preparation.jump(process, moved, at);
+            at += DETOUR_BYTES;
+        }
+    }
+
+    private static ByteBuffer filling(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    }
+}
