@@ -4,15 +4,17 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// A thread that waits for another one without a system call: it goes round in a loop until the other has changed something in memory. It
-/// is known by its registers, which come back. Wherever it was stopped, it is left at the place of the round where they are least, so that
+/// is known by its registers, which [go round][Rounds]. Wherever it was stopped, it is left at the place of the round where they are least, so that
 /// runs do not differ by it. It goes one round further now and then, until it leaves the loop.
 final class Spin {
     private static final int GET_REGISTERS = 12;
     private static final int ONE_INSTRUCTION = 9;
-    private static final int REGISTERS_BYTES = 216;
+    private static final int GET_FLOATING_REGISTERS = 14;
+    private static final int GENERAL_BYTES = 216;
+    private static final int REGISTERS_BYTES = GENERAL_BYTES + 512;
     private static final byte PUSH_FLAGS = (byte) 0x9c;
 
-    /// Longer rounds are taken for work.
+    /// What has not gone round twice by then is taken for work.
     private static final int MOST_INSTRUCTIONS = 20_000;
 
     private static final long FIRST_PAUSE = 20_000;
@@ -29,21 +31,15 @@ final class Spin {
 
     /// Looks whether a thread that the [Tracer] has stopped goes round.
     static @Nullable Spin of(LinuxThread thread) {
-        byte[] first = registers(thread);
-        if (first == null) {
-            return null;
-        }
-        byte[] least = first;
-        for (int i = 0; i < MOST_INSTRUCTIONS; i++) {
-            byte[] now = next(thread);
-            if (now == null) {
-                return null;
-            }
-            least = Arrays.compare(now, least) < 0 ? now : least;
-            if (Arrays.equals(now, first)) {
-                Spin spin = new Spin(least);
+        Rounds rounds = new Rounds();
+        byte[] now = registers(thread);
+        for (int i = 0; now != null && i < MOST_INSTRUCTIONS; i++) {
+            rounds.add(now);
+            if (rounds.repeat()) {
+                Spin spin = new Spin(rounds.least());
                 return spin.goesRound(thread) ? spin : null;
             }
+            now = next(thread);
         }
         return null;
     }
@@ -73,6 +69,8 @@ final class Spin {
     /// of being stepped.
     private static byte @Nullable [] registers(LinuxThread thread) {
         long unused = Linux.call(SystemCall.PTRACE, GET_REGISTERS, thread.id, 0, REGISTERS.address);
+        long floating = REGISTERS.address + GENERAL_BYTES;
+        unused = Linux.call(SystemCall.PTRACE, GET_FLOATING_REGISTERS, thread.id, 0, floating);
         byte[] code = thread.memory().bytes(REGISTERS.getLong(Tracer.NEXT_INSTRUCTION), 2);
         boolean isCall = code[0] == 0x0f && code[1] == 0x05;
         boolean keepsFlags = code[0] == PUSH_FLAGS || code[1] == PUSH_FLAGS;
