@@ -54,7 +54,29 @@ final class PointsIT {
         }
     }
 
-    private List<String> counts(String name) throws IOException, InterruptedException {
+    /// A thread waits in a loop for another one, which sleeps.
+    static final class Spinning {
+        private static volatile boolean goesOn;
+
+        private Spinning() {}
+
+        public static void main(String[] arguments) {
+            Runnable later =
+                    () -> {
+                        LockSupport.parkNanos(20_000_000);
+                        goesOn = true;
+                    };
+            new Thread(later).start();
+            long rounds = 0;
+            while (!goesOn) {
+                rounds++;
+            }
+            System.out.println(rounds);
+        }
+    }
+
+    private List<String> run(Class<?> program, String name)
+            throws IOException, InterruptedException {
         SimulatedMachines machines = new SimulatedMachines(folder.resolve(name), 1);
         PointsJar.write(Files.createDirectories(machines.own("one")).resolve("points.jar"));
         List<String> command =
@@ -64,19 +86,27 @@ final class PointsIT {
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         CLASS_PATH,
-                        Counting.class.getName());
+                        program.getName());
         machines.run(machines.start("one", command));
         return machines.printed;
     }
 
     @Test
     void anUpdateIsLostOnlyWithoutALockAndAlikeInEachRun() throws Exception {
-        List<String> counts = counts("first");
+        List<String> counts = run(Counting.class, "first");
 
         assertThat(counts).hasSize(2);
         assertThat(Integer.parseInt(counts.get(0))).isEqualTo(2 * Counting.EACH);
         assertThat(Integer.parseInt(counts.get(1))).isLessThan(2 * Counting.EACH);
-        assertThat(counts("again")).isEqualTo(counts);
+        assertThat(run(Counting.class, "again")).isEqualTo(counts);
+    }
+
+    @Test
+    void aLoopWithoutACallLetsOthersGoOnAlikeInEachRun() throws Exception {
+        List<String> rounds = run(Spinning.class, "first");
+
+        assertThat(rounds).singleElement().asString().containsOnlyDigits();
+        assertThat(run(Spinning.class, "again")).isEqualTo(rounds);
     }
 
     @Test

@@ -2,15 +2,18 @@ package dev.ordeal.virtual.agent.points;
 
 import java.lang.instrument.ClassFileTransformer;
 import java.security.ProtectionDomain;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/// Puts [Points] into the classes of a program, before each step that may change what another thread sees. The JDK's classes get none.
+/// Puts [Points] into the classes of a program, before each step that may change what another thread sees, and into each loop. The JDK's classes get none.
 public final class PointPlacing implements ClassFileTransformer {
     private final Class<?> points;
 
@@ -70,6 +73,9 @@ public final class PointPlacing implements ClassFileTransformer {
     private static final class InMethod extends MethodVisitor {
         private final String points;
 
+        /// The places in the code so far: a jump to one of them closes a loop.
+        private final Set<Label> passed = new HashSet<>();
+
         InMethod(MethodVisitor next, String points) {
             super(Opcodes.ASM9, next);
             this.points = points;
@@ -77,6 +83,20 @@ public final class PointPlacing implements ClassFileTransformer {
 
         private void point() {
             super.visitMethodInsn(Opcodes.INVOKESTATIC, points, "reached", "()V", false);
+        }
+
+        @Override
+        public void visitLabel(Label label) {
+            passed.add(label);
+            super.visitLabel(label);
+        }
+
+        @Override
+        public void visitJumpInsn(int opcode, Label to) {
+            if (passed.contains(to)) {
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, points, "loops", "()V", false);
+            }
+            super.visitJumpInsn(opcode, to);
         }
 
         @Override

@@ -21,11 +21,16 @@ public final class Points {
     private static final int STALL_MILLIS = 1;
     private static final int POINTS_BETWEEN_LOOKS = 64;
 
+    /// So many rounds of loops take the time of a stall, at least.
+    private static final int ROUNDS_OF_A_STALL = 1 << 18;
+
     private static final Random CHANCE = new Random(0);
 
     private static long periodBegan;
     private static int reachedInPeriod;
     private static int stallsAt;
+    private static int rounds;
+    private static long roundsBegan;
 
     private Points() {}
 
@@ -52,6 +57,17 @@ public final class Points {
         int number = ++reachedInPeriod;
         if (number == stallsAt || number % POINTS_BETWEEN_LOOKS == 0) {
             looks(number);
+        }
+    }
+
+    /// Called by the program in each round of a loop. A thread that waits in a loop for another one makes no system call,
+    /// so no time would pass, and the other one would never run.
+    public static void loops() {
+        if (++rounds % ROUNDS_OF_A_STALL == 0) {
+            if (System.nanoTime() - roundsBegan < STALL_MILLIS * 1_000_000L) {
+                stall();
+            }
+            roundsBegan = System.nanoTime();
         }
     }
 
