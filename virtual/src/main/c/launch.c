@@ -267,10 +267,10 @@ static void network(uint32_t address) {
 // read what nobody changes.
 static const short quiet[] = {
   __NR_lseek, __NR_munmap, __NR_brk, __NR_rt_sigaction, __NR_rt_sigprocmask, __NR_rt_sigreturn, __NR_pread64,
-  __NR_access, __NR_mincore, __NR_madvise, __NR_getpid, __NR_getcwd, __NR_chdir, __NR_fchdir, __NR_readlink, __NR_umask,
+  __NR_access, __NR_mincore, __NR_madvise, __NR_getpid, __NR_getcwd, __NR_chdir, __NR_fchdir, __NR_umask,
   __NR_getrlimit, __NR_getuid, __NR_getgid, __NR_geteuid, __NR_getegid, __NR_getppid, __NR_getpgrp, __NR_getpgid, __NR_getsid,
   __NR_getgroups, __NR_getresuid, __NR_getresgid, __NR_sigaltstack, __NR_arch_prctl, __NR_gettid, __NR_set_robust_list, __NR_fadvise64,
-  __NR_readlinkat, __NR_faccessat, __NR_prlimit64, __NR_faccessat2, __NR_membarrier, __NR_capget, __NR_getpriority,
+  __NR_faccessat, __NR_prlimit64, __NR_faccessat2, __NR_membarrier, __NR_capget, __NR_getpriority,
   __NR_sched_getparam, __NR_sched_getscheduler, __NR_sched_get_priority_max, __NR_sched_get_priority_min, __NR_mlock, __NR_munlock,
   __NR_mlock2, __NR_get_mempolicy, __NR_mbind, __NR_pkey_alloc, __NR_pkey_free, __NR_fgetxattr, __NR_getxattr,
   __NR_lgetxattr, __NR_listxattr, __NR_flistxattr, __NR_llistxattr, __NR_uname,

@@ -38,6 +38,7 @@ final class FileCalls {
     private final MachineState machine;
     private final FileView view;
     private final Locks locks;
+    private final DescriptorFiles descriptorFiles;
     private final long begun;
 
     FileCalls(LinuxProgram program, LinuxProgram.Folders folders) {
@@ -45,6 +46,7 @@ final class FileCalls {
         paths = new Paths(folders);
         machine = MachineState.of(program.host);
         view = machine.view;
+        descriptorFiles = new DescriptorFiles(view);
         locks = Locks.of(program.network());
         program.disk.keepsInMemory(paths.inMemory());
         disk = new DiskCalls(program, paths, view);
@@ -155,6 +157,9 @@ final class FileCalls {
             return LinuxError.NO_ENTRY;
         }
         String text = KernelFiles.text(thread.process, path);
+        if (text == null) {
+            text = descriptorFiles.information(thread.process, path);
+        }
         return text == null ? names.open(thread, path, flags) : open(thread, text, closes);
     }
 
@@ -193,9 +198,17 @@ final class FileCalls {
         return disk.maps(thread);
     }
 
-    /// A process is about to change its memory in a way that may let it write to a file.
-    void remaps(LinuxThread thread) {
+    /// Answers a call that is [no step][Filter#isAside]. A change of memory may let a process write to a file.
+    long answerAside(LinuxThread thread) {
+        if (thread.call == SystemCall.READLINK || thread.call == SystemCall.READLINKAT) {
+            try {
+                return descriptorFiles.link(thread);
+            } catch (Memory.BadAddress | Memory.Gone e) {
+                return LinuxError.BAD_ADDRESS;
+            }
+        }
         disk.remaps(thread);
+        return Calls.BY_KERNEL;
     }
 
     // Looking

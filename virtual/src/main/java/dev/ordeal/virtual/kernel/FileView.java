@@ -37,7 +37,7 @@ final class FileView {
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares or changes it.
     private record Entry(String name, byte type, Inode inode, byte[] bytes) {}
 
-    private static final int PATH_ONLY = 0x20_0000;
+    static final int PATH_ONLY = 0x20_0000;
     private static final int CLOSES_ON_EXEC = 0x8_0000;
     private static final int NO_FOLLOW = 0x2_0000;
     private static final int EMPTY_PATH = 0x1000;
@@ -137,7 +137,7 @@ final class FileView {
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Inode inode = new Inode(status.getLong(0), status.getLong(8));
         Times at = times(inode, origin, nanos(status, 88));
-        status.putLong(0, 1).putLong(8, number(inode, origin));
+        status.putLong(0, 1).putLong(8, number(inode, origin.path));
         if (origin.isSimulated) {
             int mode = status.getInt(24);
             status.putLong(16, links(mode, status.getLong(16), origin)).putLong(56, BLOCK_BYTES);
@@ -169,7 +169,10 @@ final class FileView {
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Inode inode = inode(file);
         Times at = times(inode, origin, nanos(status, 112));
-        status.putLong(32, number(inode, origin)).putInt(136, 0).putInt(140, 1).putLong(144, 1);
+        status.putLong(32, number(inode, origin.path))
+                .putInt(136, 0)
+                .putInt(140, 1)
+                .putLong(144, 1);
         if (origin.isSimulated) {
             int mode = status.getShort(28);
             status.putInt(16, (int) links(mode, status.getInt(16), origin)).putInt(4, BLOCK_BYTES);
@@ -219,11 +222,8 @@ final class FileView {
     }
 
     /// The files of `/proc` get other inodes whenever the kernel has forgotten them.
-    private int number(Inode inode, Origin origin) {
-        return number(
-                Paths.isBelow(origin.path, "/proc")
-                        ? new Inode(-1, origin.path.hashCode())
-                        : inode);
+    int number(Inode inode, String path) {
+        return number(Paths.isBelow(path, "/proc") ? new Inode(-1, path.hashCode()) : inode);
     }
 
     private int number(Inode inode) {

@@ -93,13 +93,15 @@ final class Filter {
         return Linux.ioctl(listener, RECEIVE, NOTICE) < 0 ? -1 : NOTICE.getInt(8);
     }
 
-    /// Whether the call that was received last only changes what memory a process has. The disk may have to hear of it, but it is no step
-    /// of the run: how often a program asks for memory depends on trifles, such as the length of a path.
-    boolean isRemapping() {
+    /// Whether the call that was received last only changes what memory a process has, or reads a link. It is no step of the run: how
+    /// often a program makes it depends on trifles, such as the length of a path.
+    boolean isAside() {
         int call = NOTICE.getInt(16);
         return call == SystemCall.MPROTECT
                 || call == SystemCall.PKEY_MPROTECT
-                || call == SystemCall.MREMAP;
+                || call == SystemCall.MREMAP
+                || call == SystemCall.READLINK
+                || call == SystemCall.READLINKAT;
     }
 
     /// Tells a thread the call that was received last.

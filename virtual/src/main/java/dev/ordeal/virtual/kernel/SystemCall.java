@@ -134,6 +134,7 @@ final class SystemCall {
     static final int RENAMEAT = 264;
     static final int LINKAT = 265;
     static final int SYMLINKAT = 266;
+    static final int READLINKAT = 267;
     static final int PSELECT6 = 270;
     static final int PPOLL = 271;
     static final int UNSHARE = 272;

@@ -20,7 +20,7 @@ final class Turns {
     /// How often it is looked how much memory the program takes.
     private static final int CALLS_BETWEEN_LOOKS = 5_000;
 
-    /// A thread that only [asks for memory][Filter#isRemapping] is watched like one that makes no calls.
+    /// A thread that only [asks for memory][Filter#isAside] is watched like one that makes no calls.
     private static final int REMAPPINGS_BETWEEN_LOOKS = 32;
 
     /// Whoever works for so long without a call may wait for another thread.
@@ -212,10 +212,9 @@ final class Turns {
         LinuxThread caller = processes.thread(filter.receive());
         if (caller != null) {
             filter.tell(caller);
-            if (filter.isRemapping()) {
-                program.files.remaps(caller);
+            if (filter.isAside()) {
                 caller.answered();
-                filter.answer(caller, Calls.BY_KERNEL);
+                filter.answer(caller, program.files.answerAside(caller));
             } else if (caller != running) {
                 caller.ready();
             }

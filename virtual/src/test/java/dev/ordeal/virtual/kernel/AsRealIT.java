@@ -66,6 +66,7 @@ final class AsRealIT {
                 "seq 1 20000 | sort -rn | head -2; yes | head -3",
                 "exec 3>three; echo x >&3; exec 3>&-; cat three; test -t 0 || echo no terminal",
                 "readlink /proc/self/fd/1 | cut -d: -f1; test -p /dev/stdout && echo a pipe",
+                "true | { [ $(readlink /dev/fd/0) = pipe:[$(stat -L -c %i /dev/fd/0)] ] && echo one inode; }; ln -s pipe:[7] 7; readlink 7",
                 "/nonexistent/program; echo $?; ./file; echo $?",
                 "mkfifo p; stat -c %F p; cat p & echo one > p; wait; test -p p && rm p && ls",
                 "mkfifo p q; (while read x < p && [ $x != end ]; do echo $x > q; done) & for i in 1 2; do echo $i > p; cat q; done; echo end > p; wait",

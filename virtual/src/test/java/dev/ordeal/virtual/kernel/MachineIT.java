@@ -136,6 +136,30 @@ final class MachineIT {
     }
 
     @Test
+    void pipesAndSocketsHaveTheNumbersOfItsMachine() throws IOException, InterruptedException {
+        String script =
+                """
+                python3 -S -c '
+                import fcntl, os, socket
+                pipe, local, file = os.pipe()[0], socket.socket(socket.AF_UNIX), open("file", "w")
+                fcntl.flock(file, fcntl.LOCK_EX)
+                folder = os.open("/proc/self/fd", os.O_RDONLY)
+                for each in pipe, local.fileno(), file.fileno():
+                    said = [os.readlink(str(each), dir_fd=folder), *open(f"/proc/self/fdinfo/{each}").readlines()[2:]]
+                    print(*" ".join(said).replace(str(os.fstat(each).st_ino), "N").split())
+                '
+                """;
+        assertThat(run(script, 1))
+                .satisfiesExactly(
+                        pipe -> assertThat(pipe).isEqualTo("pipe:[N] mnt_id: 1 ino: N"),
+                        local -> assertThat(local).startsWith("socket:[N] mnt_id: 1 ino: N"),
+                        file ->
+                                assertThat(file)
+                                        .endsWith(
+                                                "ino: N lock: 1: FLOCK ADVISORY WRITE 0 00:01:N 0 EOF"));
+    }
+
+    @Test
     void itInheritsNoSignalsOfTheRealMachine() throws IOException, InterruptedException {
         assertThat(run("grep -E 'Sig(Blk|Ign)' /proc/self/status | cut -f2; umask", 1))
                 .containsExactly("0000000000000000", "0000000000000000", "0022");

@@ -1,0 +1,68 @@
+package dev.ordeal.virtual.kernel;
+
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// What `/proc` says about the descriptors of a process. The kernel names inodes and mounts there by numbers of the real machine. A program
+/// gets those that `stat` gives it.
+final class DescriptorFiles {
+    private static final int HERE = -100;
+
+    /// Where a link leads that stands for a pipe, a socket or a namespace.
+    private static final Pattern NAMELESS = Pattern.compile("(\\w+):\\[\\d+]");
+
+    private static final Pattern INFORMATION = Pattern.compile("/proc/.+/fdinfo/\\d+");
+
+    private final FileView view;
+
+    DescriptorFiles(FileView view) {
+        this.view = view;
+    }
+
+    /// Answers `readlink` and `readlinkat`.
+    long link(LinuxThread thread) {
+        long[] a = thread.arguments;
+        int first = thread.call == SystemCall.READLINK ? 0 : 1;
+        LinuxProcess process = thread.process;
+        String name = thread.memory().text(a[first]);
+        String path = Paths.absolute(process, first == 0 ? HERE : a[0], name);
+        String real = KernelFiles.real(process, path, false);
+        int room = (int) a[first + 2];
+        if (real == null || room <= 0 || Paths.isTooLong(real)) {
+            return Calls.BY_KERNEL;
+        }
+        Matcher target = NAMELESS.matcher(Linux.target(real));
+        if (!target.matches()) {
+            return Calls.BY_KERNEL;
+        }
+        String seen = target.group(1) + ":[" + number(real) + "]";
+        int size = Math.min(room, seen.length());
+        thread.memory().put(a[first + 1], seen.getBytes(StandardCharsets.UTF_8), 0, size);
+        return size;
+    }
+
+    /// What a process reads in a file of `fdinfo`; null for other paths.
+    @Nullable String information(LinuxProcess reader, String path) {
+        String real =
+                INFORMATION.matcher(path).matches() ? KernelFiles.real(reader, path, true) : null;
+        if (real == null || Paths.isTooLong(real) || !Linux.exists(real)) {
+            return null;
+        }
+        int number = number(real.replace("/fdinfo/", "/fd/"));
+        return Linux.text(real)
+                .replaceFirst("(?m)^mnt_id:.*", "mnt_id:\t1")
+                .replaceFirst("(?m)^ino:.*", "ino:\t" + number)
+                .replaceAll(" \\d+ \\w+:\\w+:\\d+ ", " 0 00:01:" + number + " ")
+                .replaceAll("(?m)^inotify .*\n", "");
+    }
+
+    /// The inode of what a link of the kernel stands for.
+    private int number(String link) {
+        int file = Linux.open(link, FileView.PATH_ONLY);
+        int number = view.number(FileView.inode(file), Linux.target(link));
+        Linux.close(file);
+        return number;
+    }
+}
