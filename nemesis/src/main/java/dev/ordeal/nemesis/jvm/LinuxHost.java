@@ -5,6 +5,8 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.virtual.agent.points.JvmEquipment;
+import dev.ordeal.virtual.world.Equipment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
@@ -29,7 +31,9 @@ final class LinuxHost extends VirtualHost {
     Program start(NodeId node, Launch launch, Path log) {
         // Not in the folder of the nodes, where everything belongs to the record.
         Path beside = spec.directory().resolveSibling("machines").resolve(node.name());
-        Machine machine = new Machine(node.name(), directory(node), view(node), beside);
+        List<String> properties = List.of("-D" + JavaProgram.SIMULATED + "=true");
+        Equipment forJvms = Machine.outside(() -> new JvmEquipment(spec.seed(), properties));
+        Machine machine = new Machine(node.name(), directory(node), view(node), beside, forJvms);
         for (NodeId other : published.keySet()) {
             if (!other.equals(node)) {
                 machine.shows(directory(other), view(other));
@@ -37,8 +41,7 @@ final class LinuxHost extends VirtualHost {
         }
         LinuxNode started = new LinuxNode(log);
         try {
-            List<String> command = RealJvm.command(launch, machine, spec.seed());
-            started.add(machine.start(command, launch.environment(), started::prints));
+            started.add(machine.start(launch.command(), launch.environment(), started::prints));
             for (Launch.Companion each : launch.companions()) {
                 Path own = directory(node).resolve(each.name() + ".log");
                 started.add(

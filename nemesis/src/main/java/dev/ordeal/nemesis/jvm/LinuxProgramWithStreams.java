@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.virtual.kernel.LinuxProgram;
+import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Node;
 import dev.ordeal.virtual.world.Timers;
 import dev.ordeal.virtual.world.World;
@@ -52,7 +53,8 @@ final class LinuxProgramWithStreams extends SimulatedProcess {
                                 name,
                                 folder.resolve("own"),
                                 Path.of("/tmp", name),
-                                folder.resolve("machine"))
+                                folder.resolve("machine"),
+                                Equipment.NONE)
                         .start(
                                 builder.command(),
                                 builder.environment(),

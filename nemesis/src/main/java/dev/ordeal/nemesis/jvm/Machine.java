@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.virtual.kernel.LinuxProgram;
+import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Host;
 import dev.ordeal.virtual.world.World;
 import java.io.IOException;
@@ -62,16 +63,18 @@ final class Machine {
     private final Path folder;
     private final Path view;
     private final Path beside;
+    private final Equipment equipment;
     private final SortedMap<Path, Path> neighbours = new TreeMap<>();
 
     /// @param folder where its programs may write
     /// @param view where they find that folder
     /// @param beside where the machine keeps what it has beside that
-    Machine(String name, Path folder, Path view, Path beside) {
+    Machine(String name, Path folder, Path view, Path beside, Equipment equipment) {
         this.name = name;
         this.folder = folder;
         this.view = view;
         this.beside = beside;
+        this.equipment = equipment;
     }
 
     /// Lets its programs read the folder of another node, as processes of one machine can.
@@ -90,11 +93,6 @@ final class Machine {
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
-    }
-
-    /// The real folder that its programs find at `/tmp`.
-    Path tmp() {
-        return beside.resolve("tmp");
     }
 
     /// Starts a program in the machine's folder.
@@ -125,7 +123,7 @@ final class Machine {
             return LinuxProgram.start(
                     world,
                     name,
-                    new LinuxProgram.Start(command, environment, directory, folders),
+                    new LinuxProgram.Start(command, environment, directory, folders, equipment),
                     printed);
         } catch (IOException e) {
             throw new ClusterException(String.valueOf(e.getMessage()), e);

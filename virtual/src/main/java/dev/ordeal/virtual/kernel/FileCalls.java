@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Files, for whoever asks. The kernel has them, in the folders that the machine shows. What is changed is the concern of [DiskCalls] and [NameCalls].
 /// Calls that nobody answers are named.
@@ -141,6 +142,14 @@ final class FileCalls {
         if (path.equals("/dev/urandom") || path.equals("/dev/random")) {
             return program.open(thread, new Chance(program.random), closes);
         }
+        UnaryOperator<byte[]> device = program.equipment.devices().get(path);
+        if (device != null) {
+            return program.open(thread, new Device(device), closes);
+        }
+        byte[] provided = program.equipment.files().get(path);
+        if (provided != null) {
+            return open(thread, provided, closes);
+        }
         int again =
                 switch (name) {
                     case "/dev/stdin" -> 0;
@@ -160,11 +169,13 @@ final class FileCalls {
         if (text == null) {
             text = descriptorFiles.information(thread.process, path);
         }
-        return text == null ? names.open(thread, path, flags) : open(thread, text, closes);
+        return text == null
+                ? names.open(thread, path, flags)
+                : open(thread, text.getBytes(StandardCharsets.ISO_8859_1), closes);
     }
 
-    private long open(LinuxThread thread, String text, boolean closesOnExec) {
-        int file = Linux.inMemory(text.getBytes(StandardCharsets.ISO_8859_1));
+    private long open(LinuxThread thread, byte[] bytes, boolean closesOnExec) {
+        int file = Linux.inMemory(bytes);
         try {
             return program.openFile(thread, file, closesOnExec);
         } finally {
@@ -224,7 +235,11 @@ final class FileCalls {
             }
         }
         String path = Paths.absolute(thread.process, folder, name);
-        int file = FileView.find(thread.process, path, (flags & DO_NOT_FOLLOW) == 0);
+        byte[] provided = program.equipment.files().get(path);
+        int file =
+                provided != null
+                        ? Linux.inMemory(provided)
+                        : FileView.find(thread.process, path, (flags & DO_NOT_FOLLOW) == 0);
         return file < 0 ? file : answer(thread, file, Linux.target("/proc/self/fd/" + file), to);
     }
 

@@ -86,6 +86,11 @@ final class FileView {
         return found;
     }
 
+    /// Whether a descriptor of this supervisor is a plain file.
+    static boolean isFile(int file) {
+        return status(file) == 0 && (STATUS.getInt(24) & KIND) == FILE;
+    }
+
     /// Which file a descriptor of this supervisor is.
     static Inode inode(int file) {
         long unused = status(file);

@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
+import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Network;
 import dev.ordeal.virtual.world.Node;
 import dev.ordeal.virtual.world.Timers;
@@ -25,7 +26,8 @@ public final class LinuxProgram extends Node {
             List<String> command,
             Map<String, String> environment,
             Path directory,
-            Folders folders) {}
+            Folders folders,
+            Equipment equipment) {}
 
     /// What the program finds on its machine. The rest of the real file system is there, too, and read-only.
     ///
@@ -53,6 +55,7 @@ public final class LinuxProgram extends Node {
     private final Input input = new Input();
     private final Console output;
     private final Console errors;
+    final Equipment equipment;
     final SignalCalls signals;
     final FileCalls files;
     private final Launcher launched;
@@ -90,6 +93,7 @@ public final class LinuxProgram extends Node {
         this.printed = printed;
         output = new Console(printed.output);
         errors = new Console(printed.errors);
+        equipment = start.equipment;
         signals = new SignalCalls(this);
         files = new FileCalls(this, start.folders);
         launched = Launcher.start(arguments(start), new TreeMap<>(start.environment));

@@ -390,6 +390,7 @@ final class Turns {
         awaitTurn(parent);
         LinuxThread first = processes.executes(thread);
         Preparation.of(process, program.random);
+        LoadedProgram.equip(process, program.equipment);
         program.tellsTime(process);
         Detours detours = Detours.of(process);
         if (detours == null) {

@@ -2,10 +2,11 @@ package dev.ordeal.virtual.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.virtual.agent.points.PointsJar;
+import dev.ordeal.virtual.agent.points.JvmEquipment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,8 @@ final class PointsIT {
             Path.of("target/test-classes").toAbsolutePath()
                     + ":"
                     + Path.of("target/classes").toAbsolutePath();
+
+    private static final String START = "\"$0\" \"$@\"";
 
     @TempDir private Path folder;
 
@@ -75,14 +78,17 @@ final class PointsIT {
         }
     }
 
-    private List<String> run(Class<?> program, String name)
+    /// Runs a script in which `$0` is `java` and `$@` is the program.
+    private List<String> run(Class<?> program, String name, String script)
             throws IOException, InterruptedException {
         SimulatedMachines machines = new SimulatedMachines(folder.resolve(name), 1);
-        PointsJar.write(Files.createDirectories(machines.own("one")).resolve("points.jar"));
+        machines.equipment = new JvmEquipment(1, List.of());
         List<String> command =
                 List.of(
+                        "sh",
+                        "-c",
+                        script,
                         JAVA.toString(),
-                        PointsJar.option("points.jar", 1),
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         CLASS_PATH,
@@ -93,30 +99,40 @@ final class PointsIT {
 
     @Test
     void anUpdateIsLostOnlyWithoutALockAndAlikeInEachRun() throws Exception {
-        List<String> counts = run(Counting.class, "first");
+        List<String> counts = run(Counting.class, "first", START);
 
         assertThat(counts).hasSize(2);
         assertThat(Integer.parseInt(counts.get(0))).isEqualTo(2 * Counting.EACH);
         assertThat(Integer.parseInt(counts.get(1))).isLessThan(2 * Counting.EACH);
-        assertThat(run(Counting.class, "again")).isEqualTo(counts);
+        assertThat(run(Counting.class, "again", START)).isEqualTo(counts);
     }
 
     @Test
     void aLoopWithoutACallLetsOthersGoOnAlikeInEachRun() throws Exception {
-        List<String> rounds = run(Spinning.class, "first");
+        List<String> rounds = run(Spinning.class, "first", START);
 
         assertThat(rounds).singleElement().asString().containsOnlyDigits();
-        assertThat(run(Spinning.class, "again")).isEqualTo(rounds);
+        assertThat(run(Spinning.class, "again", START)).isEqualTo(rounds);
     }
 
     @Test
-    void anOlderJvmGetsNoPoints() throws IOException {
-        Path java = Files.createFile(Files.createDirectory(folder.resolve("bin")).resolve("java"));
-        Files.createFile(Files.createDirectory(folder.resolve("lib")).resolve("libinstrument.so"));
+    void aJvmThatCannotLoadAgentsRunsWithout() throws Exception {
+        String script = "echo --limit-modules java.base > options; \"$0\" @options \"$@\"";
 
-        Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
-        assertThat(PointsJar.fits(java)).isFalse();
-        Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"21\"\n");
-        assertThat(PointsJar.fits(java)).isTrue();
+        assertThat(run(Counting.class, "limited", script)).containsExactly("2000", "2000");
+    }
+
+    @Test
+    void aProgramGetsItsOptionsOnceAndBeforeItsArguments() throws Exception {
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        machines.equipment = new JvmEquipment(1, List.of("-Da=ä", "-Db=2"));
+        // No JVM, so it has nothing for agents.
+        Path java = Files.createDirectories(machines.own("one").resolve("bin")).resolve("java");
+        Files.copy(Path.of("/bin/echo"), java, StandardCopyOption.COPY_ATTRIBUTES);
+        String script = "bin/java; bin/java one -Db=2; /bin/echo other";
+
+        machines.run(machines.start("one", List.of("sh", "-c", script)));
+
+        assertThat(machines.printed).containsExactly("-Da=ä -Db=2", "-Da=ä one -Db=2", "other");
     }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ final class SimulatedMachines {
     final World world;
     final List<String> printed = new ArrayList<>();
     final SortedMap<Path, Path> neighbours = new TreeMap<>();
+    Equipment equipment = Equipment.NONE;
     private final Path folder;
 
     SimulatedMachines(Path folder, long seed) {
@@ -58,7 +60,8 @@ final class SimulatedMachines {
                                 ENVIRONMENT,
                                 view,
                                 new LinuxProgram.Folders(
-                                        own(machine), view, beside, classes, neighbours)),
+                                        own(machine), view, beside, classes, neighbours),
+                                equipment),
                         new LinuxProgram.Printed(printed::add, printed::add));
         program.endInput();
         return program;

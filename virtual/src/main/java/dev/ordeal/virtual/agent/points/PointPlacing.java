@@ -1,64 +1,60 @@
 package dev.ordeal.virtual.agent.points;
 
-import java.lang.instrument.ClassFileTransformer;
-import java.security.ProtectionDomain;
-import java.util.HashSet;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
-/// Puts [Points] into the classes of a program, before each step that may change what another thread sees, and into each loop. The JDK's classes get none.
-public final class PointPlacing implements ClassFileTransformer {
-    private final Class<?> points;
+/// Puts [Points] into the classes of a program, before each step that may change what another thread sees, and into each loop.
+///
+/// It runs in Ordeal's JVM, where this code is compiled already and a class is changed once for all nodes and seeds. A node makes the same
+/// calls whether a class is known here or not.
+final class PointPlacing {
+    private static final int BEGINS_CLASS = 0xcafebabe;
+    private static final long MOST_KNOWN_BYTES = 64 << 20;
 
-    /// @param points the class [Points] that the program sees
-    public PointPlacing(Class<?> points) {
-        this.points = points;
+    private static final Map<ByteBuffer, byte[]> KNOWN = new HashMap<>();
+    private static long knownBytes;
+
+    private PointPlacing() {}
+
+    /// The class with points; empty if it stays as it is.
+    static synchronized byte[] placed(byte[] bytes) {
+        if (knownBytes > MOST_KNOWN_BYTES) {
+            KNOWN.clear();
+            knownBytes = 0;
+        }
+        return KNOWN.computeIfAbsent(
+                ByteBuffer.wrap(bytes),
+                key -> {
+                    byte[] placed = place(bytes);
+                    knownBytes += bytes.length + placed.length;
+                    return placed;
+                });
     }
 
-    @Override
-    public byte @Nullable [] transform(
-            Module module,
-            @Nullable ClassLoader loader,
-            @Nullable String name,
-            @Nullable Class<?> redefined,
-            ProtectionDomain domain,
-            byte[] bytes) {
-        boolean ofJdk = module.isNamed() && module.getName().startsWith("jdk.");
-        if (loader == null || ofJdk || !seesPoints(loader)) {
-            return null;
-        }
-        // If this throws, as for a method that becomes too long, the JVM takes the class as it is.
-        ClassReader reader = new ClassReader(bytes);
-        ClassWriter writer = new ClassWriter(reader, 0);
-        reader.accept(new InClass(writer, Type.getInternalName(points)), 0);
-        return writer.toByteArray();
-    }
-
-    /// Some loaders hide the class path from their classes.
-    private boolean seesPoints(ClassLoader loader) {
-        if (loader.equals(ClassLoader.getPlatformClassLoader())) {
-            return false;
-        }
+    private static byte[] place(byte[] bytes) {
         try {
-            return Class.forName(points.getName(), false, loader).equals(points);
-        } catch (ClassNotFoundException e) {
-            return false;
+            ClassReader reader = new ClassReader(bytes);
+            if (reader.readInt(0) != BEGINS_CLASS) {
+                return new byte[0];
+            }
+            ClassWriter writer = new ClassWriter(reader, 0);
+            reader.accept(new InClass(writer), 0);
+            return writer.toByteArray();
+        } catch (RuntimeException e) {
+            return new byte[0]; // A method becomes too long, or the class is newer than ASM.
         }
     }
 
     private static final class InClass extends ClassVisitor {
-        private final String points;
-
-        InClass(ClassVisitor next, String points) {
+        InClass(ClassVisitor next) {
             super(Opcodes.ASM9, next);
-            this.points = points;
         }
 
         @Override
@@ -66,35 +62,32 @@ public final class PointPlacing implements ClassFileTransformer {
                 int access, String name, String type, String signature, String[] exceptions) {
             MethodVisitor next = super.visitMethod(access, name, type, signature, exceptions);
             // Nobody else knows what is being constructed.
-            return name.startsWith("<") ? next : new InMethod(next, points);
+            return name.startsWith("<") ? next : new InMethod(next);
         }
     }
 
     private static final class InMethod extends MethodVisitor {
-        private final String points;
+        /// Marks the places in the code so far: a jump to one of them closes a loop.
+        private static final String PASSED = "passed";
 
-        /// The places in the code so far: a jump to one of them closes a loop.
-        private final Set<Label> passed = new HashSet<>();
-
-        InMethod(MethodVisitor next, String points) {
+        InMethod(MethodVisitor next) {
             super(Opcodes.ASM9, next);
-            this.points = points;
         }
 
         private void point() {
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, points, "reached", "()V", false);
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, PointsJar.POINTS, "reached", "()V", false);
         }
 
         @Override
         public void visitLabel(Label label) {
-            passed.add(label);
+            label.info = PASSED;
             super.visitLabel(label);
         }
 
         @Override
         public void visitJumpInsn(int opcode, Label to) {
-            if (passed.contains(to)) {
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, points, "loops", "()V", false);
+            if (PASSED.equals(to.info)) {
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, PointsJar.POINTS, "loops", "()V", false);
             }
             super.visitJumpInsn(opcode, to);
         }

@@ -1,22 +1,13 @@
 package dev.ordeal.virtual.agent.points;
 
-import java.io.File;
-import java.io.IOException;
-import java.lang.instrument.ClassFileTransformer;
-import java.lang.instrument.Instrumentation;
-import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.util.Random;
 
 /// Lets a thread lose the processor for a moment in the middle of its work, as a busy machine does: at one point in each period of time.
 /// Which one is drawn among as many as the period before had, so that every point has the same chance.
 ///
 /// It runs in the JVM of a node, where one thread runs at a time and the clock is virtual. So it needs no lock, and repeats with the seed.
+/// [PointsJar] says what it may use.
 public final class Points {
-    /// Where the jar has the classes that the program must not see: it may have another version of them.
-    static final String HIDDEN = "hidden/";
-
     private static final long PERIOD_NANOS = 20_000_000;
     private static final int STALL_MILLIS = 1;
     private static final int POINTS_BETWEEN_LOOKS = 64;
@@ -34,22 +25,9 @@ public final class Points {
 
     private Points() {}
 
-    /// Called by the JVM before the program.
-    ///
-    /// @param argument the seed of the run, a comma, and the jar. This class may come from another one: Ordeal's own service has it.
-    public static void premain(String argument, Instrumentation instrumentation)
-            throws IOException, ReflectiveOperationException {
-        String[] seedAndJar = argument.split(",", 2);
+    static void begin(long seed) {
         periodBegan = System.nanoTime();
-        CHANCE.setSeed(Long.parseLong(seedAndJar[0]) ^ periodBegan);
-        URI jar = new File(seedAndJar[1]).toURI();
-        URL[] hidden = {URI.create("jar:" + jar + "!/" + HIDDEN).toURL()};
-        ClassLoader loader = new URLClassLoader(hidden, ClassLoader.getPlatformClassLoader());
-        instrumentation.addTransformer(
-                loader.loadClass(Points.class.getPackageName() + ".PointPlacing")
-                        .asSubclass(ClassFileTransformer.class)
-                        .getConstructor(Class.class)
-                        .newInstance(Points.class));
+        CHANCE.setSeed(seed ^ periodBegan);
     }
 
     /// Called by the program, wherever [PointPlacing] has put a point.

@@ -1,95 +1,65 @@
 package dev.ordeal.virtual.agent.points;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.JarURLConnection;
-import java.net.URL;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.LocalDateTime;
-import java.util.Collections;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /// The jar for the option `-javaagent` that gives a JVM its [Points]. Its bytes are the same wherever it is made.
-public final class PointsJar {
-    /// The version that our classes are compiled for.
-    private static final int OLDEST_JAVA = 21;
+///
+/// Its two classes are marked as ones of Java 6, so that every JVM takes them. So they have no lambdas, nested classes or `+` of texts, and
+/// call nothing newer. They get another package, because a node may have Ordeal on its class path.
+final class PointsJar {
+    /// The name of [Points] in a node.
+    static final String POINTS = renamed(Type.getInternalName(Points.class));
 
+    private static final int VERSION_IN_CLASS = 7;
     private static final LocalDateTime MADE = LocalDateTime.of(2026, 1, 1, 0, 0);
 
     private PointsJar() {}
 
-    /// Whether this program `java` can load the jar.
-    public static boolean fits(Path java) throws IOException {
-        Path home = java.toRealPath().resolve("../..").normalize();
-        Path release = home.resolve("release");
-        if (!Files.exists(release) || !Files.exists(home.resolve("lib/libinstrument.so"))) {
-            return false;
-        }
-        return Files.readAllLines(release).stream()
-                .filter(line -> line.matches("JAVA_VERSION=\"?\\d{1,3}\\b.*"))
-                .map(line -> line.replaceFirst("\\D*(\\d+).*", "$1"))
-                .anyMatch(version -> Integer.parseInt(version) >= OLDEST_JAVA);
-    }
-
-    /// The option of a JVM that finds the jar at this path.
-    public static String option(String jar, long seed) {
-        return "-javaagent:%1$s=%2$s,%1$s".formatted(jar, seed);
-    }
-
-    public static void write(Path jar) throws IOException {
-        Map<String, byte[]> entries = new TreeMap<>();
-        String manifest = "Manifest-Version: 1.0\nPremain-Class: " + Points.class.getName() + "\n";
-        entries.put(JarFile.MANIFEST_NAME, manifest.getBytes(StandardCharsets.UTF_8));
-        entries.put(file(Points.class), bytes(Points.class));
-        for (Class<?> type : PointPlacing.class.getNestMembers()) {
-            entries.put(Points.HIDDEN + file(type), bytes(type));
-        }
-        addAsm(entries);
-        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+    static byte[] bytes() throws IOException {
+        String agent = renamed(Type.getInternalName(PointsAgent.class)).replace('/', '.');
+        String manifest = "Manifest-Version: 1.0\nPremain-Class: " + agent + "\n";
+        ByteArrayOutputStream jar = new ByteArrayOutputStream();
+        try (ZipOutputStream out = new ZipOutputStream(jar)) {
             out.setLevel(0);
-            for (Map.Entry<String, byte[]> each : entries.entrySet()) {
-                ZipEntry entry = new ZipEntry(each.getKey());
-                entry.setTimeLocal(MADE);
-                out.putNextEntry(entry);
-                out.write(each.getValue());
-            }
-        }
-    }
-
-    private static void addAsm(Map<String, byte[]> entries) throws IOException {
-        JarURLConnection asm = (JarURLConnection) resource(ClassReader.class).openConnection();
-        asm.setUseCaches(false);
-        try (JarFile classes = asm.getJarFile()) {
-            for (JarEntry entry : Collections.list(classes.entries())) {
-                if (entry.getName().matches("org/objectweb/asm/[^/]+\\.class")) {
-                    try (InputStream in = classes.getInputStream(entry)) {
-                        entries.put(Points.HIDDEN + entry.getName(), in.readAllBytes());
-                    }
+            add(out, JarFile.MANIFEST_NAME, manifest.getBytes(StandardCharsets.UTF_8));
+            for (Class<?> type : List.of(Points.class, PointsAgent.class)) {
+                String file = Type.getInternalName(type) + ".class";
+                try (InputStream in =
+                        Objects.requireNonNull(type.getResourceAsStream("/" + file))) {
+                    add(out, renamed(file), forNodes(in.readAllBytes()));
                 }
             }
         }
+        return jar.toByteArray();
     }
 
-    private static String file(Class<?> type) {
-        return type.getName().replace('.', '/') + ".class";
+    private static void add(ZipOutputStream jar, String name, byte[] bytes) throws IOException {
+        ZipEntry entry = new ZipEntry(name);
+        entry.setTimeLocal(MADE);
+        jar.putNextEntry(entry);
+        jar.write(bytes);
     }
 
-    private static URL resource(Class<?> type) {
-        return Objects.requireNonNull(type.getResource("/" + file(type)), file(type));
+    private static byte[] forNodes(byte[] compiled) {
+        String text = new String(compiled, StandardCharsets.ISO_8859_1);
+        byte[] bytes = renamed(text).getBytes(StandardCharsets.ISO_8859_1);
+        bytes[VERSION_IN_CLASS] = Opcodes.V1_6;
+        return bytes;
     }
 
-    private static byte[] bytes(Class<?> type) throws IOException {
-        try (InputStream in = resource(type).openStream()) {
-            return in.readAllBytes();
-        }
+    /// Both names have the same length, so nothing moves in a class file.
+    private static String renamed(String text) {
+        return text.replace("/agent/points/", "/guest/points/");
     }
 }

@@ -1,0 +1,36 @@
+package dev.ordeal.virtual.kernel;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// A device of the machine's [dev.ordeal.virtual.world.Equipment]. An answer is read whole or not at all.
+final class Device extends Description {
+    private static final byte[] NOTHING = {};
+
+    private final UnaryOperator<byte[]> answers;
+    private byte[] answer = NOTHING;
+
+    Device(UnaryOperator<byte[]> answers) {
+        this.answers = answers;
+    }
+
+    @Override
+    int ready() {
+        return IN | OUT;
+    }
+
+    @Override
+    long write(Memory memory, List<Memory.Piece> from) {
+        byte[] question = memory.gather(from);
+        answer = answers.apply(question);
+        return question.length;
+    }
+
+    @Override
+    long read(Memory memory, List<Memory.Piece> to) {
+        byte[] given = answer.length <= Memory.size(to) ? answer : NOTHING;
+        answer = NOTHING;
+        memory.scatter(to, given);
+        return given.length;
+    }
+}
