@@ -21,11 +21,11 @@ public final class JvmEquipment implements Equipment {
     private static final List<String> VARIABLES =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    /// With these options a JVM refuses agents, or may be unable to load one.
+    /// With these options a JVM may be unable to load an agent, or has an archive of classes, and then refuses agents or complains of them.
     private static final Pattern WITHOUT_AGENTS =
             Pattern.compile(
-                    "-Xshare:(dump|on)|-XX:(ArchiveClassesAtExit|\\+AutoCreateSharedArchive|\\+RecordDynamicDumpInfo|AOT[CM])"
-                            + "|--limit-modules|-Djava\\.system\\.class\\.loader");
+                    "--limit-modules|-Djava\\.system\\.class\\.loader|-Xshare:(dump|on)"
+                            + "|-XX:(SharedArchiveFile|ArchiveClassesAtExit|\\+RecordDynamicDumpInfo|AOTCache|AOTMode)");
 
     private final String agent;
     private final List<String> properties;

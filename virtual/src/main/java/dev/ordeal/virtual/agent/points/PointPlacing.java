@@ -87,7 +87,8 @@ final class PointPlacing {
         @Override
         public void visitJumpInsn(int opcode, Label to) {
             if (PASSED.equals(to.info)) {
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, PointsJar.POINTS, "loops", "()V", false);
+                super.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, PointsJar.POINTS, "loops", "()V", false);
             }
             super.visitJumpInsn(opcode, to);
         }
