@@ -229,7 +229,17 @@ final class DiskCalls {
             disk.changes(file.disk(), from, to);
         }
         boolean grows = (mode & KEEPS_SIZE) == 0 && to > position(thread.process, descriptor, true);
-        return grows ? truncate(file, to) : Calls.BY_KERNEL;
+        long answer = grows ? truncate(file, to) : Calls.BY_KERNEL;
+        boolean isPlain = answer == Calls.BY_KERNEL && grows && mode == 0;
+        return isPlain && extended(thread.process, descriptor, to) ? 0 : answer;
+    }
+
+    /// Makes a file longer without room on the real disk, which is mostly memory: each node of etcd reserves 128 MB at its start.
+    private static boolean extended(LinuxProcess process, int descriptor, long size) {
+        int copy = Linux.copy(process.handle, descriptor);
+        long failure = Linux.call(SystemCall.FTRUNCATE, copy, size, 0);
+        Linux.close(copy);
+        return failure == 0;
     }
 
     private long truncate(@Nullable OpenFile file, long size) {
