@@ -45,6 +45,9 @@ final class NodeLog {
 
     /// The new lines. The last one may still grow, so it is left for later, unless `all` are complete.
     List<String> next(long nowNanos, boolean all) {
+        if (log.toFile().length() == read) {
+            return List.of(); // As mostly, and also while there is no file.
+        }
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
             long length = file.length();
             if (length <= read) {

@@ -26,14 +26,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Carries out the planned strikes. For each one it chooses the nodes, injects the fault, probes it, waits, lifts it, and probes
 /// again. Strikes that overlap in the plan are carried out side by side. The others follow one another, also if the one before
 /// took longer than planned: see [#due]. Foreground and background strikes ([Fault#isBackground]) do not wait for each other.
 final class Strikes {
-    private static final Logger LOG = LoggerFactory.getLogger(Strikes.class);
     private static final long MILLI = 1_000_000L;
 
     /// The time limit for finding a leader, for strikes that need one.
@@ -296,7 +294,7 @@ final class Strikes {
                     return waitUntil(began + part(strike, step.to()));
                 })
                 .exceptionally(failure -> {
-                    LOG.warn("{} failed", strike, failure);
+                    LoggerFactory.getLogger(Strikes.class).warn("{} failed", strike, failure);
                     recorder.skipped(strike, "it failed: " + failure.getMessage());
                     return null;
                 })
