@@ -31,7 +31,10 @@ final class Preparation {
     /// Where code reads the processor's counter: its place, and that of the instruction that uses the upper half; 0 if it is elsewhere.
     private record Reading(int at, int size, int upper) {}
 
-    private static final Map<String, List<Reading>> READINGS = new HashMap<>();
+    /// @param masks where code asks for [random numbers of the processor][ProcessorChance]
+    private record Places(List<Reading> readings, List<Integer> masks) {}
+
+    private static final Map<String, Places> PLACES = new HashMap<>();
 
     private Preparation() {}
 
@@ -213,15 +216,15 @@ final class Preparation {
                     && !region.isShared()
                     && region.name().startsWith("/")
                     && process.scanned.add(region.from())) {
-                List<Reading> readings =
-                        READINGS.computeIfAbsent(
-                                region.content(process.id),
-                                each -> readings(process.memory.bytes(region)));
-                for (Reading each : readings) {
-                    stop(process, region.from(), each);
-                }
+                Places places = PLACES.computeIfAbsent(region.content(process.id), each -> places(process.memory.bytes(region)));
+                places.readings.forEach(each -> stop(process, region.from(), each));
+                places.masks.forEach(at -> write(process, region.from() + at, (byte) 0));
             }
         }
+    }
+
+    private static Places places(byte[] code) {
+        return new Places(readings(code), ProcessorChance.masks(code));
     }
 
     /// Two bytes alone can be anything. So only where the next instructions shift the upper half, or where the code waits for all others
