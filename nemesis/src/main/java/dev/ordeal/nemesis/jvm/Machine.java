@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.jvm;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.virtual.kernel.LinuxProgram;
 import dev.ordeal.virtual.world.Equipment;
+import dev.ordeal.virtual.kernel.SysFolder;
 import dev.ordeal.virtual.world.Host;
 import dev.ordeal.virtual.world.World;
 import java.io.IOException;
@@ -27,10 +28,18 @@ final class Machine {
     private static final Pattern OWN =
             Pattern.compile("(?:^|(?<=[=:,;@ ]))(/tmp|/var/tmp|/dev/shm)/([^/:;,]+)");
 
-    /// Of the user's session, and not of the tested system: it would run differently elsewhere.
+    /// Of the user's session, and not of the tested system: a variable more moves what a program has in memory, and that can give another run.
     private static final Pattern OF_SESSION =
             Pattern.compile(
-                    "LANG|LANGUAGE|LC_.*|TZ|PWD|OLDPWD|SHLVL|_|TERM.*|COLUMNS|LINES|DISPLAY|WAYLAND.*|XDG_.*|DBUS_.*|SSH_.*|HOSTNAME|MAIL|WINDOWID|COLORTERM|PS1|LS_COLORS|ORDEAL_.*|GITHUB_.*|RUNNER_.*|CI_.*|BUILD_.*");
+                    """
+                    LANG | LANGUAGE | LC_.* | TZ | PWD | OLDPWD | SHLVL | _ | HOSTNAME | MAIL | PS1 | LS_COLORS | ORDEAL_.*
+                    | TERM.* | COLUMNS | LINES | COLORTERM | COLORFGBG | GPG_TTY | TMUX.* | STY | WINDOW | ZELLIJ.*
+                    | (GNOME|KONSOLE|KITTY|ALACRITTY|WEZTERM|GHOSTTY|VTE|WT|VSCODE|STARSHIP|ATUIN|DIRENV)_.* | WSL_INTEROP
+                    | DISPLAY | WAYLAND.* | WINDOWID | XAUTHORITY | XDG_.* | DBUS_.* | SESSION_MANAGER | DESKTOP_.* | SSH_.* | SUDO_.*
+                    | INVOCATION_ID | JOURNAL_STREAM | SYSTEMD_EXEC_PID | MANAGERPID
+                    | (GITHUB|RUNNER|CI|BUILD|GITLAB|BUILDKITE|CIRCLE|JENKINS)_.*
+                    """,
+                    Pattern.COMMENTS);
 
     private static final String LOOPBACKS =
             """
@@ -55,8 +64,12 @@ final class Machine {
             vendor_id\t: GenuineIntel
             model name\t: simulated
             cpu MHz\t\t: 1000.000
+            physical id\t: 0
+            siblings\t: 1
+            core id\t\t: 0
             cpu cores\t: 1
             flags\t\t: fpu tsc cx8 cmov mmx fxsr sse sse2 syscall nx lm
+
             """;
 
     private final String name;
@@ -148,6 +161,7 @@ final class Machine {
         for (String each : List.of("tmp", "shm")) {
             Files.createDirectories(beside.resolve(each));
         }
+        SysFolder.write(beside, world.net.host(name));
         String hosts = world.net.hosts().stream().map(Machine::names).collect(Collectors.joining());
         Files.writeString(beside.resolve("hosts"), LOOPBACKS + hosts);
         Files.writeString(beside.resolve("hostname"), name + "\n");

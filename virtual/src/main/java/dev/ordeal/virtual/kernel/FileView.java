@@ -47,7 +47,9 @@ final class FileView {
     private static final int FIRST_NUMBER = 1_000;
     private static final int KIND = 0xf000;
     private static final int NAMED_PIPE = 0x1000;
+    private static final int DEVICE = 0x2000;
     private static final int FOLDER = 0x4000;
+    private static final int DISK = 0x6000;
     private static final int FILE = 0x8000;
     private static final int OF_LINK = 0x100;
     private static final int HERE = -100;
@@ -117,6 +119,17 @@ final class FileView {
             case NAMED_PIPE -> Kind.PIPE;
             default -> Kind.OTHER;
         };
+    }
+
+    /// Whether a process would open a pipe or a device by a path.
+    static boolean isPipeOrDevice(LinuxProcess process, String path) {
+        String real = "/proc/" + process.id + "/root" + path;
+        if (Paths.isTooLong(real)
+                || Linux.call(SystemCall.STAT, Linux.path(real), STATUS.address, 0) < 0) {
+            return false;
+        }
+        int kind = STATUS.getInt(24) & KIND;
+        return kind == NAMED_PIPE || kind == DEVICE || kind == DISK;
     }
 
     private static long status(Path path) {

@@ -8,17 +8,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The files of `/proc` and `/sys` that would tell of the real machine: its mounts, limits and processors, and how much a process has worked.
+/// The files of `/proc` that would tell of the real machine: its mounts, limits and processors, and how much a process has worked.
 /// Runtimes read them when they start, and a longer text already takes one more call, after which the run is another one.
 final class KernelFiles {
-    private static final Pattern ABSENT =
-            Pattern.compile(
-                    "/proc/cgroups|/proc/pressure/.+|/sys/fs/cgroup/.+|/sys/kernel/mm/transparent_hugepage/.+");
+    private static final Pattern ABSENT = Pattern.compile("/proc/cgroups|/proc/pressure/.+");
 
-    /// Counters of the real machine, which programs show and do not need.
+    /// Counters and parts of the real machine, which programs show and do not need.
     private static final Pattern EMPTY =
             Pattern.compile(
-                    "/proc/(vmstat|diskstats|interrupts|softirqs|schedstat|zoneinfo|slabinfo|buddyinfo)");
+                    "/proc/(vmstat|diskstats|interrupts|softirqs|schedstat|zoneinfo|slabinfo|buddyinfo|timer_list|partitions|swaps|modules|cmdline)");
 
     /// Devices that keep nothing, terminals that a program makes, and the settings of its own processes.
     private static final Pattern WRITABLE =
@@ -100,7 +98,7 @@ final class KernelFiles {
         long up = reader.program.time(1);
         return switch (path) {
             case "/proc/mounts", "/etc/mtab" -> MOUNTS;
-            case "/sys/devices/system/cpu/online" -> "0\n";
+            case "/proc/sys/fs/file-nr" -> "1024\t0\t1048576\n";
             case "/proc/uptime" -> String.format(Locale.ROOT, "%1$.2f %1$.2f\n", up / 1e9);
             case "/proc/stat" -> work(up / SECOND, (reader.program.time(0) - up) / SECOND);
             case "/proc/1/cmdline" -> "init\0";

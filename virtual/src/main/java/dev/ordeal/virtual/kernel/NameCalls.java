@@ -16,7 +16,9 @@ final class NameCalls {
     private static final int CREATES = 0x40;
     private static final int ONLY_NEW = 0x80;
     private static final int TRUNCATES = 0x200;
+    private static final int CHANGES = WRITES | CREATES | TRUNCATES;
     private static final int NO_FOLLOW = 0x2_0000;
+    private static final int PATH_ONLY = 0x20_0000;
     private static final int NAMELESS = 0x40_0000;
 
     private static final int REMOVES_FOLDER = 0x200;
@@ -75,8 +77,8 @@ final class NameCalls {
     }
 
     long open(LinuxThread thread, String name, long flags) {
-        boolean changes = (flags & (WRITES | CREATES | TRUNCATES)) != 0;
-        if (!changes && pipes.isEmpty()) {
+        boolean changes = (flags & CHANGES) != 0;
+        if (!changes && pipes.isEmpty() && !FileView.isPipeOrDevice(thread.process, name)) {
             return Calls.BY_KERNEL;
         }
         if ((flags & (NAMELESS | ONLY_NEW)) == NAMELESS) {
@@ -88,7 +90,7 @@ final class NameCalls {
         String found = Paths.resolved(thread.process, name, !onlyNew && (flags & NO_FOLLOW) == 0);
         Path path = paths.onDisk(found);
         if (path == null) {
-            return changes ? outside(found) : Calls.BY_KERNEL;
+            return outside(thread.process, found, flags);
         }
         FileView.Kind kind = FileView.kind(path);
         Pipe pipe = kind == FileView.Kind.PIPE && !onlyNew ? pipes.get(FileView.inode(path)) : null;
@@ -113,15 +115,22 @@ final class NameCalls {
         return Calls.BY_KERNEL;
     }
 
-    /// The machine is read-only outside of the program's folders. The kernel sees to that, but would let root write to its settings and
-    /// to devices, which are those of the real machine.
-    private long outside(String name) {
+    /// The machine is read-only outside of the program's folders. The kernel sees to that, but would let root write to its settings, and
+    /// anybody use pipes and devices, behind which is the real machine.
+    private long outside(LinuxProcess process, String name, long flags) {
         boolean isFile = name.startsWith("/") && !name.endsWith(" (deleted)");
-        if (!isFile || KernelFiles.isWritable(name)) {
+        if (!isFile || (flags & PATH_ONLY) != 0 || KernelFiles.isWritable(name)) {
             return Calls.BY_KERNEL;
         }
         if (name.equals("/dev/tty")) {
             return LinuxError.NO_DEVICE; // Shells try it. A node has no terminal.
+        }
+        if (FileView.isPipeOrDevice(process, name)) {
+            program.lacks("pipes and devices of the real machine, such as " + name);
+            return LinuxError.NOT_PERMITTED;
+        }
+        if ((flags & CHANGES) == 0) {
+            return Calls.BY_KERNEL;
         }
         program.cannotWrite(name);
         return KernelFiles.isKernels(name) ? LinuxError.READ_ONLY : Calls.BY_KERNEL;

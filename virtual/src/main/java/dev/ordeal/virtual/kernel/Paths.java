@@ -52,6 +52,9 @@ final class Paths {
                 binds.addAll(List.of("-r", file, each));
             }
         }
+        if (Linux.exists("/sys")) {
+            binds.addAll(List.of("-r", machine.resolve(SysFolder.NAME).toString(), "/sys"));
+        }
         for (Path each : visible) {
             binds.addAll(List.of("-r", each.toString(), each.toString()));
         }

@@ -3,6 +3,7 @@ package dev.ordeal.virtual.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -60,6 +61,46 @@ final class MachineIT {
                 .anyMatch(line -> line.startsWith("ordeal: the program wants to write " + home));
         assertThat(outside).hasContent("kept");
         assertThat(home).doesNotExist();
+    }
+
+    /// A read-only file system lets pipes be opened, and the program would wait there in real time.
+    @Test
+    void aRealPipeIsNeitherWrittenNorRead() throws IOException, InterruptedException {
+        Path pipe = folder.toRealPath().resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        String script =
+                """
+                exec 2>/dev/null; ln -s %s link
+                (echo x > link) || echo not written; (: < link) || echo not read
+                """;
+        try (var bothEnds = new RandomAccessFile(pipe.toFile(), "rw")) {
+            SimulatedMachines machines = new SimulatedMachines(folder, 1);
+            machines.run(machines.start("one", List.of("/bin/sh", "-c", script.formatted(pipe))));
+
+            assertThat(machines.printed)
+                    .containsExactly(
+                            "ordeal: virtual time has no pipes and devices of the real machine, such as "
+                                    + pipe,
+                            "not written",
+                            "not read");
+            bothEnds.write('-');
+            assertThat(bothEnds.read()).isEqualTo('-');
+        }
+    }
+
+    @Test
+    void itsProcessorsAndInterfacesAreNotThoseOfTheRealMachine()
+            throws IOException, InterruptedException {
+        String script =
+                """
+                getconf _NPROCESSORS_CONF; cd /sys
+                echo devices/system/*/cpu* class/net/* block/*; cat class/net/eth0/address /proc/partitions
+                """;
+        assertThat(run(script, 1))
+                .containsExactly(
+                        "1",
+                        "devices/system/cpu/cpu0 class/net/eth0 class/net/lo block/*",
+                        "02:00:0a:00:00:01");
     }
 
     /// Start scripts tune the kernel. The setting here is one of the few that a machine has for itself, and the folder is none to remount.
