@@ -65,7 +65,8 @@ public record LinkTrouble(
                     case LOSSY -> links.forEach(it -> lost.merge(it, share, Math::max));
                     case THROTTLED -> links.forEach(it -> carried.merge(it, bytes, Math::min));
                     case REORDER -> reordered.addAll(links);
-                    case RESET -> links.forEach(it -> reset.merge(it.to(), broken, Math::max));
+                    case RESET ->
+                            injection.touched().forEach(it -> reset.merge(it, broken, Math::max));
                 }
             }
         }

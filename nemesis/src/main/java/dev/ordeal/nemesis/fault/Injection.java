@@ -86,12 +86,19 @@ public sealed interface Injection {
 
         public Impaired {
             strength = percent(strength);
-            links = copyOf(links);
+            boolean isAlone = impairment == Impairment.RESET && links.isEmpty();
+            links = isAlone ? Collections.emptySortedSet() : copyOf(links);
         }
 
         @Override
         public SortedSet<NodeId> nodes() {
             return Collections.emptySortedSet();
+        }
+
+        /// A node that is alone has no links, but the connections of its clients can break.
+        @Override
+        public SortedSet<NodeId> touched() {
+            return links.isEmpty() ? new TreeSet<>(NodeId.first(1)) : Injection.super.touched();
         }
     }
 

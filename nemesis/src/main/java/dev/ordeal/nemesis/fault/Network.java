@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.fault.Fault.Lasting;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// Impairs the network without cutting it: messages are late, lost, reordered or repeated, links are narrow, or connections
 /// break.
@@ -43,6 +44,12 @@ public record Network(Impairment impairment) implements OwnFault {
                                     : Choice.both(shuffled.get(0), shuffled.get(1)).toList();
                     case FLAPPING -> choice.around(shuffled.subList(0, 1));
                 };
+        if (impairment == Impairment.RESET && all.size() == 1) {
+            return Optional.of(
+                    Course.of(
+                            new Injection.Impaired(
+                                    impairment, choice.strength(), new TreeSet<>())));
+        }
         return Choice.hit(
                 links, them -> new Injection.Impaired(impairment, choice.strength(), them));
     }

@@ -9,7 +9,9 @@ import java.io.File;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /// A program in any language that the tool starts and speaks to in virtual time, such as a client. It has a machine of its own.
 final class LinuxProgramWithStreams extends SimulatedProcess {
@@ -57,9 +59,16 @@ final class LinuxProgramWithStreams extends SimulatedProcess {
                                 Equipment.NONE)
                         .start(
                                 builder.command(),
-                                builder.environment(),
+                                added(builder.environment()),
                                 here.toPath().toAbsolutePath().normalize(),
                                 printed);
+    }
+
+    /// The machine decides which variables of this process it passes on.
+    private static Map<String, String> added(Map<String, String> environment) {
+        Map<String, String> added = new TreeMap<>(environment);
+        added.entrySet().removeAll(System.getenv().entrySet());
+        return added;
     }
 
     private void happens(Node reader, Runnable what) {

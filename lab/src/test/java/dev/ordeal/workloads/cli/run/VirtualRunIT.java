@@ -90,6 +90,40 @@ final class VirtualRunIT {
         assertThat(run("--time", "2s", "--seed", "1")).as("%s%s", out, err).isZero();
     }
 
+    /// A server alone has no links, but a client that tries again after a broken connection can make it apply a request twice.
+    @Test
+    void connectionsToSingleNodeBreak() throws IOException {
+        assertThat(ordeal("init", "--example", folder.resolve("store").toString())).isZero();
+
+        int exitCode =
+                run("--nodes", "1", "--faults", "network:reset", "--time", "3s", "--seed", "1");
+
+        assertThat(exitCode).as("%s%s", out, err).isZero();
+        assertThat(new String(history(), StandardCharsets.UTF_8))
+                .contains("connections broke in the middle of a request");
+    }
+
+    /// The first process of a machine has the variables as they were before a shell added its own.
+    @Test
+    void clientHasNoVariablesOfTheSession() throws IOException {
+        assertThat(ordeal("init", "--example", folder.resolve("store").toString())).isZero();
+        Files.writeString(
+                folder.resolve("store/client.sh"),
+                "xargs -0 -n1 < /proc/1/environ | grep -E '^(LANG|TZ|PWD|SHLVL)=' >&2; exec python3 client.py");
+        Path description = folder.resolve("store/ordeal.yaml");
+        Files.writeString(
+                description,
+                Files.readString(description)
+                        .replaceFirst("(?m)^client:.*", "client: [sh, client.sh]"));
+
+        assertThat(run("--nodes", "1", "--time", "1s", "--seed", "1"))
+                .as("%s%s", out, err)
+                .isZero();
+
+        assertThat(folder.resolve("results/latest/nodes/client.log"))
+                .hasContent("LANG=C.UTF-8\nTZ=UTC");
+    }
+
     /// The folder in which the run took place is gone by then.
     @Test
     void nodeThatDoesNotStartHasItsLogInTheRecord() throws IOException {
