@@ -33,7 +33,9 @@ public final class Judge {
         findings.add(Assumptions.check(run.history(), run.expectations()));
         RecordCheck whole = RecordCheck.of(run);
         if (!whole.isWhole()) {
-            findings.add(whole.finding());
+            // The first finding gives the verdict its sentence: why a history is empty says more
+            // than that it is.
+            findings.add(run.history().size() == 0 ? 0 : 1, whole.finding());
         }
         Checks checks = new Checks(engine);
         for (String check : run.checks()) {

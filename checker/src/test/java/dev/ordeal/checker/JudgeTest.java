@@ -107,6 +107,16 @@ class JudgeTest {
         assertThat(judgement.verdict().sentence()).contains("no operation in the history");
     }
 
+    @Test
+    void theReasonForAnEmptyHistoryIsTheVerdictsSentence() {
+        RecordState state = new RecordState(false, List.of(), List.of(), List.of("it failed"));
+        RunRecord run =
+                new RunRecord(Script.history(""), List.of(), List.of(), Expectations.none(), state);
+
+        assertThat(new Judge().judge(run, Bounds.defaults()).verdict())
+                .isEqualTo(new Verdict.Undecided("it failed"));
+    }
+
     private static Judgement judge(Path file, List<String> checks, Expectations expectations) {
         return new Judge()
                 .judge(

@@ -34,7 +34,7 @@ record RepeatedRun(
                     Steps.difference(one, other)
                             .map(Steps.Difference::toString)
                             .orElse(
-                                    "two more runs did not differ, so it is rare, or comes from an earlier run in the same JVM");
+                                    "two more runs made the same steps, so only what a program reads or prints differs, or it is rare, or comes from an earlier run in the same JVM");
             return Optional.of("the same seed gave another run: " + difference);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
