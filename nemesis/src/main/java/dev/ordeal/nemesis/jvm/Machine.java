@@ -2,8 +2,8 @@ package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.virtual.kernel.LinuxProgram;
-import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.kernel.SysFolder;
+import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Host;
 import dev.ordeal.virtual.world.World;
 import java.io.IOException;

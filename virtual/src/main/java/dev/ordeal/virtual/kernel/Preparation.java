@@ -216,7 +216,10 @@ final class Preparation {
                     && !region.isShared()
                     && region.name().startsWith("/")
                     && process.scanned.add(region.from())) {
-                Places places = PLACES.computeIfAbsent(region.content(process.id), each -> places(process.memory.bytes(region)));
+                Places places =
+                        PLACES.computeIfAbsent(
+                                region.content(process.id),
+                                each -> places(process.memory.bytes(region)));
                 places.readings.forEach(each -> stop(process, region.from(), each));
                 places.masks.forEach(at -> write(process, region.from() + at, (byte) 0));
             }
