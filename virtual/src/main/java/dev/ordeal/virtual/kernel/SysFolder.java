@@ -25,7 +25,7 @@ public final class SysFolder {
             devices/system/cpu/cpu0/topology/thread_siblings_list 0
             class/net/lo/address 00:00:00:00:00:00
             class/net/lo/mtu 65536
-            class/net/eth0/address 02:00:%s
+            class/net/eth0/address 02:00:ADDRESS
             class/net/eth0/mtu 1500
             """;
 
@@ -43,7 +43,7 @@ public final class SysFolder {
             Files.createDirectories(sys.resolve(each));
         }
         String address = HexFormat.ofDelimiter(":").formatHex(host.address.getAddress());
-        for (String line : FILES.formatted(address).lines().toList()) {
+        for (String line : FILES.replace("ADDRESS", address).lines().toList()) {
             String[] parts = line.split(" ", 2);
             Path file = sys.resolve(parts[0]);
             Files.createDirectories(file.getParent());

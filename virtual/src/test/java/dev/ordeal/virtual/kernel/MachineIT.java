@@ -70,12 +70,12 @@ final class MachineIT {
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
         String script =
                 """
-                exec 2>/dev/null; ln -s %s link
+                exec 2>/dev/null; ln -s "$0" link
                 (echo x > link) || echo not written; (: < link) || echo not read
                 """;
         try (var bothEnds = new RandomAccessFile(pipe.toFile(), "rw")) {
             SimulatedMachines machines = new SimulatedMachines(folder, 1);
-            machines.run(machines.start("one", List.of("/bin/sh", "-c", script.formatted(pipe))));
+            machines.run(machines.start("one", List.of("/bin/sh", "-c", script, pipe.toString())));
 
             assertThat(machines.printed)
                     .containsExactly(
