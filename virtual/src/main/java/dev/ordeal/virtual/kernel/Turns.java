@@ -321,7 +321,7 @@ final class Turns {
         }
         thread.isHeld = false;
         answer(thread, Calls.BY_KERNEL);
-        for (int looks = 0; ; looks++) {
+        for (Waiting waiting = new Waiting(); ; ) {
             if (Tracer.hasStopped(stops)) {
                 if (Tracer.stoppedAtEvent()) {
                     return true;
@@ -330,8 +330,8 @@ final class Turns {
                 boolean unused = awaitCall(thread);
                 return false;
             }
-            Linux.giveWay();
-            int ready = filter.awaits(thread.process, looks < 1_000 ? 0 : 1);
+            waiting.pause(thread.id, "finish " + SystemCall.name(thread.call));
+            int ready = filter.awaits(thread.process, 0);
             if ((ready & 1) != 0) {
                 receive(thread);
                 if (thread.hasCalled()) {
