@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /// Keeps connections for the next request.
 final class HttpConnections {
@@ -41,8 +40,7 @@ final class HttpConnections {
     }
 
     private synchronized Optional<HttpConnection> take(Address server) {
-        long now = System.nanoTime();
-        close(each -> now - each.sinceNanos > IDLE_NANOS);
+        closeOld();
         for (int i = idle.size() - 1; i >= 0; i--) {
             if (idle.get(i).connection.server.equals(server)) {
                 return Optional.of(idle.remove(i).connection);
@@ -55,16 +53,11 @@ final class HttpConnections {
         idle.add(new Idle(connection, System.nanoTime()));
     }
 
-    /// Closes a connection that has failed, and the idle ones to its server, which would fail, too.
-    synchronized void failed(HttpConnection connection) {
-        connection.close();
-        close(each -> each.connection.server.equals(connection.server));
-    }
-
-    private void close(Predicate<Idle> unwanted) {
+    private void closeOld() {
+        long now = System.nanoTime();
         for (var each = idle.iterator(); each.hasNext(); ) {
             Idle next = each.next();
-            if (unwanted.test(next)) {
+            if (now - next.sinceNanos > IDLE_NANOS) {
                 next.connection.close();
                 each.remove();
             }

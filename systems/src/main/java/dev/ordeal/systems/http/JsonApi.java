@@ -83,7 +83,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
             var unused = response.readAllBytes();
             release(connection, response);
         } catch (IOException e) {
-            CONNECTIONS.failed(connection);
+            connection.close();
             throw e;
         }
         Duration left = Duration.ofNanos(deadline - System.nanoTime());
