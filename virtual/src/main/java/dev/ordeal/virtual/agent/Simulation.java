@@ -154,7 +154,18 @@ public final class Simulation {
             askedIn = world.scheduler.steps();
             asked = 0;
         }
+        if (asked == FREE_LOOKS && loadsTrustedKeys()) {
+            asked = 0;
+        }
         return ++asked > FREE_LOOKS ? wallNanos() : standingWallNanos();
+    }
+
+    /// The JDK does that once. If it has them in the format PKCS12, it asks for the time for each one.
+    private static boolean loadsTrustedKeys() {
+        return StackWalker.getInstance()
+                .walk(frames ->
+                        frames.anyMatch(frame ->
+                                frame.getClassName().equals("sun.security.ssl.TrustStoreManager")));
     }
 
     long standingWallNanos() {
