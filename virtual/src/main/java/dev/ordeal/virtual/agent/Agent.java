@@ -103,7 +103,7 @@ public final class Agent implements ClassFileTransformer {
     }
 
     public static void premain(String arguments, Instrumentation instrumentation) throws Exception {
-        if (Runtime.version().feature() != ChildJvm.VERSION) {
+        if (!ChildJvm.VERSIONS.contains(Runtime.version().feature())) {
             refuse("this is " + Runtime.version());
         }
         Set<Module> ours = Set.of(Agent.class.getModule());
@@ -134,8 +134,8 @@ public final class Agent implements ClassFileTransformer {
 
     private static void refuse(String why) {
         System.err.printf(
-                "code runs in virtual time on JDK %s only: %s. Set ORDEAL_JAVA_HOME to another JDK %1$s%n",
-                ChildJvm.VERSION, why);
+                "code runs in virtual time on JDK 25 and 24 only: %s. Set ORDEAL_JAVA_HOME to another JDK 25%n",
+                why);
         Runtime.getRuntime().halt(255);
     }
 

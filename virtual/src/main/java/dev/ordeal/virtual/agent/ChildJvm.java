@@ -24,8 +24,11 @@ import org.objectweb.asm.ClassReader;
 
 /// The command line of a JVM with the agent, in which simulations run. The JVM that asks for it needs no options and can be of any version.
 public final class ChildJvm {
-    /// The version whose insides the agent knows.
+    /// The version that simulates where the machine has it.
     public static final int VERSION = 25;
+
+    /// All whose insides the agent knows, the better one first.
+    static final List<Integer> VERSIONS = List.of(VERSION, 24);
 
     private ChildJvm() {}
 
@@ -147,9 +150,7 @@ public final class ChildJvm {
     /// @throws IllegalStateException if there is none; the message says what to do
     public static Path java() {
         String problem =
-                "no JDK "
-                        + VERSION
-                        + " found, which runs code in virtual time: install one (for example from https://adoptium.net), or set ORDEAL_JAVA_HOME to where it is";
+                "no JDK 25 or 24 found, and no other, older or newer, runs code in virtual time: install a JDK 25 beside yours (for example from https://adoptium.net), or set ORDEAL_JAVA_HOME to where it is";
         return find(System.getenv())
                 .map(home -> home.resolve("bin").resolve(program()))
                 .orElseThrow(() -> new IllegalStateException(problem));
@@ -160,11 +161,12 @@ public final class ChildJvm {
     }
 
     static Optional<Path> find(Map<String, String> environment) {
+        String chosen = environment.getOrDefault("ORDEAL_JAVA_HOME", "");
+        if (!chosen.isEmpty() && VERSIONS.stream().anyMatch(each -> isJdk(Path.of(chosen), each))) {
+            return Optional.of(Path.of(chosen));
+        }
         Set<Path> homes = new LinkedHashSet<>();
-        Stream.of(
-                        environment.getOrDefault("ORDEAL_JAVA_HOME", ""),
-                        System.getProperty("java.home"),
-                        environment.getOrDefault("JAVA_HOME", ""))
+        Stream.of(System.getProperty("java.home"), environment.getOrDefault("JAVA_HOME", ""))
                 .filter(home -> !home.isEmpty())
                 .forEach(home -> homes.add(Path.of(home)));
         for (String folder : environment.getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
@@ -200,7 +202,9 @@ public final class ChildJvm {
                 homes.add(each.resolve("libexec/openjdk.jdk/Contents/Home"));
             }
         }
-        return homes.stream().filter(ChildJvm::simulates).findFirst();
+        return VERSIONS.stream()
+                .flatMap(version -> homes.stream().filter(home -> isJdk(home, version)))
+                .findFirst();
     }
 
     private static List<Path> in(Path folder) {
@@ -211,12 +215,12 @@ public final class ChildJvm {
         }
     }
 
-    /// Whether this is a JDK of the right version, by its file "release": that takes no start of a JVM.
-    private static boolean simulates(Path home) {
+    /// Whether this is a JDK of a version, by its file "release": that takes no start of a JVM.
+    private static boolean isJdk(Path home, int version) {
         try {
             return Files.isExecutable(home.resolve("bin").resolve(program()))
                     && Files.readAllLines(home.resolve("release")).stream()
-                            .anyMatch(line -> line.matches("JAVA_VERSION=\"?" + VERSION + "\\b.*"));
+                            .anyMatch(line -> line.matches("JAVA_VERSION=\"?" + version + "\\b.*"));
         } catch (IOException e) {
             return false;
         }

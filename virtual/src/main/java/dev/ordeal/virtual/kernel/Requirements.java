@@ -26,7 +26,10 @@ public final class Requirements {
                             + system);
         }
         if (Runtime.version().feature() < OLDEST_JAVA) {
-            return Optional.of("the tool needs a JDK 25 for virtual time: set ORDEAL_JAVA_HOME");
+            return Optional.of(
+                    "the tool needs a JDK 25 or 24 for virtual time, and runs on "
+                            + Runtime.version().feature()
+                            + ": install a JDK 25, or set ORDEAL_JAVA_HOME to where it is");
         }
         String version = System.getProperty("os.version").toLowerCase(Locale.ROOT);
         String[] parts = version.split("\\D", 3);

@@ -2,9 +2,14 @@ package dev.ordeal.virtual.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class ChildJvmTest {
     /// Sleeps for an hour, which takes no time.
@@ -39,6 +44,35 @@ final class ChildJvmTest {
                 .contains("-XX:+UseParallelGC")
                 .doesNotContain("-XX:+UseSerialGC")
                 .endsWith("Main");
+    }
+
+    private static Path jdk(Path folder, String version) throws IOException {
+        Path home = folder.resolve(version);
+        Path java = Files.createDirectories(home.resolve("bin")).resolve("java");
+        assertThat(Files.createFile(java).toFile().setExecutable(true)).isTrue();
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+        return home;
+    }
+
+    @Test
+    void aJdk24IsTakenBeforeA25OnlyIfItIsChosen(@TempDir Path folder) throws IOException {
+        String older = jdk(folder, "24.0.2").toString();
+        String unknown = jdk(folder, "26").toString();
+        String best = jdk(folder, "25.0.1").toString();
+
+        assertThat(ChildJvm.find(Map.of("ORDEAL_JAVA_HOME", older, "JAVA_HOME", best)))
+                .contains(Path.of(older));
+        assertThat(
+                        ChildJvm.find(
+                                        Map.of(
+                                                "ORDEAL_JAVA_HOME",
+                                                unknown,
+                                                "JAVA_HOME",
+                                                older,
+                                                "JAVA25_HOME",
+                                                best))
+                                .orElseThrow())
+                .isNotIn(Path.of(unknown), Path.of(older));
     }
 
     @Test
