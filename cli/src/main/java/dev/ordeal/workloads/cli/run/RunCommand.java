@@ -441,8 +441,11 @@ public final class RunCommand extends OrdealCommand {
                     && !OF_SEEDS.contains(name)
                     && !List.of("--json", "--help").contains(name)
                     && !leftOut.contains(name)) {
-                words.add(name);
-                words.addAll(option.arity().max() > 0 ? option.originalStringValues() : List.of());
+                if (option.arity().max() == 0) {
+                    words.add(name);
+                } else {
+                    option.originalStringValues().forEach(it -> words.addAll(List.of(name, it)));
+                }
             }
         }
         return words;

@@ -164,6 +164,12 @@ final class SeveralRunsTest {
     }
 
     @Test
+    void theCommandThatRepeatsARunNamesAnOptionForEachValue() {
+        ordeal(RUN + " --seed 1 --allow one --allow two");
+        assertThat(out.toString()).contains(" --allow one --allow two ");
+    }
+
+    @Test
     void aWrongOptionLeavesNoFolder() {
         for (String wrong : List.of(" --ignore nosuch", " --allow /(/")) {
             assertThat(ordeal(RUN + wrong)).isEqualTo(254);
