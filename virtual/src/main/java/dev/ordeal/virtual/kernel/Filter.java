@@ -109,6 +109,7 @@ final class Filter {
         for (int i = 0; i < thread.arguments.length; i++) {
             thread.arguments[i] = NOTICE.getLong(32 + 8 * i);
         }
+        thread.returnsTo = NOTICE.getLong(24);
         thread.calls(NOTICE.getLong(0), NOTICE.getInt(16));
     }
 

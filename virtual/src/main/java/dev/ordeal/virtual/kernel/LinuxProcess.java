@@ -48,6 +48,8 @@ final class LinuxProcess {
     /// Null unless its program has [Detours].
     @Nullable Batch batch;
 
+    GoMonitor monitor = new GoMonitor(this);
+
     /// How often it may have been sent a signal. Its waiting threads have to look each time.
     long signalsSent;
 
@@ -196,6 +198,7 @@ final class LinuxProcess {
         timers.clear();
         space = newSpace;
         batch = null;
+        monitor = new GoMonitor(this);
         closeMemory();
     }
 

@@ -22,6 +22,10 @@ final class LinuxThread extends Strand {
     long notification;
     int call;
     final long[] arguments = new long[6];
+
+    /// The address of the instruction after the call.
+    long returnsTo;
+
     private long callsMade;
     private long callsAnswered;
 
@@ -197,6 +201,7 @@ final class LinuxThread extends Strand {
     void waits() {
         if (!waited) {
             waited = true;
+            process.monitor.notes(this);
             if (deadline != NEVER) {
                 long mine = callsMade;
                 process.program.after(

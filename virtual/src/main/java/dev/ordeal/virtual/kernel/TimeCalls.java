@@ -14,7 +14,7 @@ final class TimeCalls {
     private static final long TICK = 10_000_000;
 
     /// Runtimes that poll every few microseconds would be most of the work. POSIX lets a sleep be longer.
-    private static final long SHORTEST_SLEEP = 1_000_000;
+    static final long SHORTEST_SLEEP = 1_000_000;
 
     /// For which a thousand looks at a clock without a system call stand; see `clock.S`.
     private static final long LOOKS_NANOS = 20_000;
@@ -60,7 +60,12 @@ final class TimeCalls {
                 }
                 yield seconds;
             }
-            case SystemCall.NANOSLEEP -> sleep(thread, program.nanos() + memory.nanos(a[0]), a[1]);
+            case SystemCall.NANOSLEEP -> {
+                long nanos = memory.nanos(a[0]);
+                yield process.monitor.isCaller(thread, nanos)
+                        ? process.monitor.sleep(thread, nanos)
+                        : sleep(thread, program.nanos() + nanos, a[1]);
+            }
             case SystemCall.CLOCK_NANOSLEEP -> {
                 long time = memory.nanos(a[2]);
                 boolean absolute = (a[1] & ABSOLUTE) != 0;

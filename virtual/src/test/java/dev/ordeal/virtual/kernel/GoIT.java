@@ -14,15 +14,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class BatchIT {
+final class GoIT {
     @TempDir Path folder;
 
     private record Run(List<String> printed, long trace, long callsThatCameAlone) {}
 
     @Test
-    void aRunIsTheSameAsIfEachCallHadComeAlone() throws Exception {
-        Path program = folder.resolve("echo");
-        build(program);
+    void aRunWithBatchesIsTheSameAsIfEachCallHadComeAlone() throws Exception {
+        Path program = built("echo");
         List<Run> batched = List.of(run(program, 1), run(program, 2));
         hideThePlacesOfItsCalls(program);
         List<Run> alone = List.of(run(program, 1), run(program, 2));
@@ -35,9 +34,17 @@ final class BatchIT {
         }
     }
 
-    private void build(Path program) throws InterruptedException {
-        ProcessBuilder go =
-                new ProcessBuilder("go", "build", "-o", program.toString(), "src/test/go/echo.go");
+    @Test
+    void otherWorkGoesOnBesideAThreadThatIsStuck() throws Exception {
+        List<String> longestMillis = run(built("stuck"), 1).printed;
+
+        assertThat(longestMillis).containsAnyOf("1", "2");
+    }
+
+    private Path built(String name) throws InterruptedException {
+        Path program = folder.resolve(name);
+        String source = "src/test/go/" + name + ".go";
+        ProcessBuilder go = new ProcessBuilder("go", "build", "-o", program.toString(), source);
         go.environment().put("CGO_ENABLED", "0");
         go.environment().put("GOCACHE", Path.of("target/go").toAbsolutePath().toString());
         try {
@@ -47,6 +54,7 @@ final class BatchIT {
         } catch (IOException e) {
             abort("Go is not installed");
         }
+        return program;
     }
 
     /// Two instructions that do not depend on each other change places.
