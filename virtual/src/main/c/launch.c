@@ -139,6 +139,9 @@ static void mounts(struct bind *binds, int count) {
   struct mount_attr readonly = {.attr_set = MOUNT_ATTR_RDONLY};
   must(call(__NR_mount_setattr, -100, "/", 0x8000, &readonly, sizeof readonly), "make the file system read-only");
   must(call(__NR_mount, "proc", "/proc", "proc", 0xe /* no programs, devices, other users */, 0), "mount /proc");
+  // The terminals there are the user's. A machine without that folder has none to hide.
+  long terminals = call(__NR_mount, "devpts", "/dev/pts", "devpts", 0xa /* no programs, other users */, "ptmxmode=0666");
+  if (terminals != -2) must(terminals, "mount /dev/pts");
   for (int i = 0; i < count; i++) {
     struct bind *each = &binds[i];
     long moved = call(__NR_move_mount, each->tree, "", -100, each->target, MOVE_MOUNT_F_EMPTY_PATH);
@@ -273,7 +276,7 @@ static const short quiet[] = {
   __NR_faccessat, __NR_prlimit64, __NR_faccessat2, __NR_membarrier, __NR_capget, __NR_getpriority,
   __NR_sched_getparam, __NR_sched_getscheduler, __NR_sched_get_priority_max, __NR_sched_get_priority_min, __NR_mlock, __NR_munlock,
   __NR_mlock2, __NR_get_mempolicy, __NR_mbind, __NR_pkey_alloc, __NR_pkey_free, __NR_fgetxattr, __NR_getxattr,
-  __NR_lgetxattr, __NR_listxattr, __NR_flistxattr, __NR_llistxattr, __NR_uname,
+  __NR_lgetxattr, __NR_listxattr, __NR_flistxattr, __NR_llistxattr,
 };
 
 static long install_filter(void) {

@@ -211,12 +211,16 @@ final class FileCalls {
 
     /// Answers a call that is [no step][Filter#isAside]. A change of memory may let a process write to a file.
     long answerAside(LinuxThread thread) {
-        if (thread.call == SystemCall.READLINK || thread.call == SystemCall.READLINKAT) {
-            try {
+        try {
+            if (thread.call == SystemCall.READLINK || thread.call == SystemCall.READLINKAT) {
                 return descriptorFiles.link(thread);
-            } catch (Memory.BadAddress | Memory.Gone e) {
-                return LinuxError.BAD_ADDRESS;
             }
+            if (thread.call == SystemCall.UNAME) {
+                thread.memory().put(thread.arguments[0], KernelFiles.names(program.name));
+                return 0;
+            }
+        } catch (Memory.BadAddress | Memory.Gone e) {
+            return LinuxError.BAD_ADDRESS;
         }
         disk.remaps(thread);
         return Calls.BY_KERNEL;

@@ -93,13 +93,14 @@ final class Filter {
         return Linux.ioctl(listener, RECEIVE, NOTICE) < 0 ? -1 : NOTICE.getInt(8);
     }
 
-    /// Whether the call that was received last only changes what memory a process has, or reads a link. It is no step of the run: how
+    /// Whether the call that was received last only changes what memory a process has, or reads a link or the machine's name. It is no step of the run: how
     /// often a program makes it depends on trifles, such as the length of a path.
     boolean isAside() {
         int call = NOTICE.getInt(16);
         return call == SystemCall.MPROTECT
                 || call == SystemCall.PKEY_MPROTECT
                 || call == SystemCall.MREMAP
+                || call == SystemCall.UNAME
                 || call == SystemCall.READLINK
                 || call == SystemCall.READLINKAT;
     }

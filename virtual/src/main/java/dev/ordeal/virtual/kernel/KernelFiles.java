@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
@@ -62,6 +63,12 @@ final class KernelFiles {
     /// What each process seems to have in memory: 64 MiB.
     private static final String PAGES = "16384";
 
+    /// The oldest Linux that virtual time runs on, so that no program counts on more than there is.
+    private static final String RELEASE = "5.19.0";
+
+    private static final String VERSION = "#1 SMP";
+    private static final int NAME_BYTES = 65;
+
     private static final long SECOND = 1_000_000_000;
 
     private KernelFiles() {}
@@ -101,11 +108,26 @@ final class KernelFiles {
             case "/proc/sys/fs/file-nr" -> "1024\t0\t1048576\n";
             case "/proc/uptime" -> String.format(Locale.ROOT, "%1$.2f %1$.2f\n", up / 1e9);
             case "/proc/stat" -> work(up / SECOND, (reader.program.time(0) - up) / SECOND);
+            case "/proc/version" -> "Linux version " + RELEASE + " " + VERSION + "\n";
+            case "/proc/sys/kernel/osrelease" -> RELEASE + "\n";
+            case "/proc/sys/kernel/version" -> VERSION + "\n";
+            case "/etc/machine-id" -> uuid("machine " + reader.program.name).replace("-", "");
             case "/proc/1/cmdline" -> "init\0";
             case "/proc/sys/kernel/random/uuid" -> uuid(reader.program.random.nextLong());
             case "/proc/sys/kernel/random/boot_id" -> uuid(reader.program.name);
             default -> EMPTY.matcher(path).matches() ? "" : ofProcess(reader, path);
         };
+    }
+
+    /// The answer to `uname`.
+    static byte[] names(String machine) {
+        List<String> names = List.of("Linux", machine, RELEASE, VERSION, "x86_64", "(none)");
+        byte[] all = new byte[names.size() * NAME_BYTES];
+        for (int i = 0; i < names.size(); i++) {
+            byte[] name = names.get(i).getBytes(StandardCharsets.UTF_8);
+            System.arraycopy(name, 0, all, i * NAME_BYTES, Math.min(name.length, NAME_BYTES - 1));
+        }
+        return all;
     }
 
     private static String uuid(Object of) {

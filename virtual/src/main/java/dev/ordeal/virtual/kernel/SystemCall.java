@@ -59,6 +59,7 @@ final class SystemCall {
     static final int EXIT = 60;
     static final int WAIT4 = 61;
     static final int KILL = 62;
+    static final int UNAME = 63;
     static final int FCNTL = 72;
     static final int FLOCK = 73;
     static final int FSYNC = 74;

@@ -63,6 +63,26 @@ final class MachineIT {
         assertThat(home).doesNotExist();
     }
 
+    @Test
+    void itsTerminalsAreItsOwn() throws IOException, InterruptedException {
+        String realDevice = "" + Files.getAttribute(Path.of("/dev/pts"), "unix:dev");
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        LinuxProgram program = machines.start("one", List.of("/bin/sh", "-c", "sleep 9"));
+        machines.world.scheduler.run(1_000_000_000);
+        Path own = Path.of("/proc/" + program.processes().alive().getFirst().id + "/root/dev/pts");
+        String ownDevice = "" + Files.getAttribute(own, "unix:dev");
+        machines.run(program);
+
+        assertThat(ownDevice).isNotEqualTo(realDevice);
+    }
+
+    @Test
+    void itsLinuxIsTheSameOnEachRealMachine() throws IOException, InterruptedException {
+        assertThat(run("uname -snrm; cat /proc/version /proc/sys/kernel/osrelease", 1))
+                .containsExactly(
+                        "Linux one 5.19.0 x86_64", "Linux version 5.19.0 #1 SMP", "5.19.0");
+    }
+
     /// A read-only file system lets pipes be opened, and the program would wait there in real time.
     @Test
     void aRealPipeIsNeitherWrittenNorRead() throws IOException, InterruptedException {
