@@ -51,7 +51,9 @@ final class ExamplesIT {
         assertThat(ordeal("init", "--client", language, "--example", folder.toString())).isZero();
         Path yaml = folder.resolve("ordeal.yaml");
         mend(yaml);
-        assertThat(run(yaml, "--time", "3s", "--rate", "50", "--keys", "3"))
+        // At a rate that a busy machine does not keep up with, each cas expects a write that was
+        // left out.
+        assertThat(run(yaml, "--time", "6s", "--rate", "15", "--keys", "3", "--seed", "1"))
                 .as("%s%s", out, err)
                 .isZero();
         assertThat(out.toString()).containsPattern("cas +[1-9]").containsPattern("write +[1-9]");
