@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 public final class ZooKeeper extends JavaSystem implements Leadership {
     static final String SYNC_READS = "sync-reads";
     static final String LOCAL_READS = "local-reads";
+    private static final String NEEDS_SNAPSHOT = "needs-snapshot";
 
     /// How long a server keeps a session without a request: the maximum, 20 ticks.
     static final Duration SESSION = Duration.ofSeconds(10);
@@ -36,6 +37,9 @@ public final class ZooKeeper extends JavaSystem implements Leadership {
         mode(
                 LOCAL_READS,
                 "a server answers reads from its own state; ZooKeeper documents that they may be stale");
+        mode(
+                NEEDS_SNAPSHOT,
+                "a server does not start from its log alone, as by default; an early loss of power takes its first snapshot");
         readyIsAnAnswer = true;
         claims = Claims.linearizable("register", "set", "lock", "ids");
     }
@@ -56,6 +60,9 @@ public final class ZooKeeper extends JavaSystem implements Leadership {
                 maxClientCnxns=0
                 """
                         .formatted(node.data(), clients.port(), clients.host());
+        if (!mode.equals(NEEDS_SNAPSHOT)) {
+            settings += "snapshot.trust.empty=true\n";
+        }
         for (NodeId member : node.members()) {
             Address peer = node.address(member, PEER);
             int election = node.address(member, ELECTION).port();
