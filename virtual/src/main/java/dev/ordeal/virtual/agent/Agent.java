@@ -41,6 +41,7 @@ public final class Agent implements ClassFileTransformer {
             Set.of(
                     "java.io",
                     "java.lang",
+                    "java.lang.ref",
                     "java.net",
                     "java.util.concurrent",
                     "javax.net.ssl",

@@ -6,9 +6,12 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.invoke.VarHandle;
+import java.lang.ref.Reference;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.channels.FileChannel;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,9 @@ final class Jdk {
 
     private static final MethodHandle START = method(Thread.class, "start0");
     private static final MethodHandle EXIT = method(Thread.class, "exit");
+    private static final MethodHandle PLATFORM_THREADS = method(Thread.class, "getAllThreads");
+    private static final VarHandle HANDLES_REFERENCES =
+            field(Reference.class, "processPendingActive");
     private static final VarHandle HOLDER = field(Thread.class, "holder");
     private static final VarHandle STATUS =
             field(type("java.lang.Thread$FieldHolder"), "threadStatus");
@@ -173,6 +179,20 @@ final class Jdk {
         done(() -> PARK.invoke(absolute, time));
     }
 
+    static Thread[] platformThreads() {
+        return done(() -> (Thread[]) PLATFORM_THREADS.invokeExact());
+    }
+
+    /// Whether the JVM puts references into their queues that the garbage collector has cleared.
+    static boolean handlesReferences() {
+        return (boolean) HANDLES_REFERENCES.getVolatile();
+    }
+
+    /// Whether a virtual thread waits for a monitor.
+    static boolean isBlocked(Thread virtual) {
+        return (int) STATE.getVolatile(virtual) == BLOCKED;
+    }
+
     /// Whether a virtual thread waits for a monitor, or to be notified.
     static boolean isAtMonitor(Thread virtual) {
         int state = (int) STATE.getVolatile(virtual);
@@ -183,24 +203,26 @@ final class Jdk {
         return (int) STATE.getVolatile(virtual) == TERMINATED;
     }
 
-    /// Whether the JVM has chosen a thread to own its monitor next, and [#unblockAll()] is to make it runnable.
+    /// Whether the JVM has chosen a thread to own its monitor next, and [#takeUnblocked()] has it.
     static boolean isToUnblock(Thread virtual) {
         return (boolean) IS_TO_UNBLOCK.getVolatile(virtual);
     }
 
-    /// Makes the threads runnable that the JVM has chosen to own their monitors next. There must be one, or this waits for ever. The JVM
+    /// The threads that the JVM has chosen to own their monitors next, the latest first. There must be one, or this waits for ever. The JVM
     /// has a thread for it, which [Rewriting] ends: with it, the order would depend on the machine, and each hand-over take its time.
-    static void unblockAll() {
+    static List<Thread> takeUnblocked() {
+        List<Thread> chosen = new ArrayList<>();
         Thread first = done(() -> (Thread) TAKE_UNBLOCKED.invoke());
         for (Thread each = first, next; each != null; each = next) {
             next = (Thread) NEXT.getVolatile(each);
             NEXT.setVolatile(each, null);
             IS_TO_UNBLOCK.setVolatile(each, false);
-            unblock(each);
+            chosen.add(each);
         }
+        return chosen;
     }
 
-    private static void unblock(Thread virtual) {
+    static void unblock(Thread virtual) {
         done(() -> UNBLOCK.invoke(virtual));
     }
 

@@ -21,6 +21,9 @@ final class JvmStrand extends Strand implements Runnable {
 
     boolean atMonitor;
 
+    /// Whether it is woken in the middle of its own step, and so needs no other.
+    boolean keepsTurn;
+
     /// As the detector of races sees it; null: there is none.
     Races.@Nullable Watched watched;
 
@@ -47,8 +50,13 @@ final class JvmStrand extends Strand implements Runnable {
 
     @Override
     public void run() {
-        continuation.run();
+        continues();
         afterStep.accept(this);
+    }
+
+    /// Runs until it waits.
+    void continues() {
+        continuation.run();
     }
 
     @Override

@@ -42,6 +42,11 @@ final class Threads implements Door {
     private final ConcurrentLinkedQueue<JvmStrand> fromOutside = new ConcurrentLinkedQueue<>();
 
     private final List<JvmStrand> atMonitors = new ArrayList<>();
+
+    /// Those that the JVM has chosen to own their monitors next, the latest first.
+    private final List<Thread> toUnblock = new ArrayList<>();
+
+    private final CleanUp cleanUp = new CleanUp();
     private final List<JvmStrand> pinned = new ArrayList<>();
 
     /// The strands of platform threads, by the identifier of the thread that the tested code sees.
@@ -147,7 +152,7 @@ final class Threads implements Door {
     /// The JVM gives a thread to its scheduler, because it can go on.
     void runnable(JvmStrand strand) {
         Thread waker = Thread.currentThread();
-        if (strand.node.isDead()) {
+        if (strand.node.isDead() || strand.keepsTurn) {
             return;
         }
         if (waker.isVirtual() || waker instanceof Carrier) {
@@ -158,6 +163,9 @@ final class Threads implements Door {
     }
 
     private void afterStep(JvmStrand strand) {
+        while (Jdk.isBlocked(strand.thread) && cleanUp.givesMonitorTo(strand.thread)) {
+            goesOnAtOnce(strand);
+        }
         if (strand.node.isDead()) {
             Jdk.empty(strand.thread); // It ended its process.
         } else if (!strand.atMonitor && Jdk.isAtMonitor(strand.thread)) {
@@ -166,6 +174,16 @@ final class Threads implements Door {
         } else if (Jdk.isOver(strand.thread)) {
             scheduler.ends(strand);
         }
+    }
+
+    /// Continues the step of a thread that has got its monitor. Others that the step has let go follow after it, as in any other run.
+    private void goesOnAtOnce(JvmStrand strand) {
+        toUnblock.addAll(0, Jdk.takeUnblocked());
+        toUnblock.remove(strand.thread);
+        strand.keepsTurn = true;
+        Jdk.unblock(strand.thread);
+        strand.keepsTurn = false;
+        strand.continues();
     }
 
     @Override
@@ -183,19 +201,23 @@ final class Threads implements Door {
 
     /// Makes the next owners of monitors runnable.
     private void unblockOwners() {
-        boolean toUnblock = false;
+        boolean isAnyChosen = false;
         for (int i = atMonitors.size() - 1; i >= 0; i--) {
             JvmStrand strand = atMonitors.get(i);
             if (Jdk.isToUnblock(strand.thread)) {
-                toUnblock = true;
+                isAnyChosen = true;
             } else if (!Jdk.isAtMonitor(strand.thread)) {
                 strand.atMonitor = false;
                 atMonitors.remove(i);
             }
         }
-        if (toUnblock) {
-            Jdk.unblockAll();
+        if (isAnyChosen) {
+            toUnblock.addAll(0, Jdk.takeUnblocked());
         }
+        for (Thread each : toUnblock) {
+            Jdk.unblock(each);
+        }
+        toUnblock.clear();
     }
 
     /// A thread of the JVM may hold the monitor that the last threads wait for: it gets a moment.

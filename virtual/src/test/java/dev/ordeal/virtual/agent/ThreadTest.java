@@ -62,6 +62,14 @@ final class ThreadTest {
     }
 
     @Test
+    void threadsThatCleanUpAfterItDecideNothing() throws Exception {
+        List<String> twoRuns = InSimulation.output(CleanUpPrograms.class, 1);
+
+        assertThat(twoRuns).hasSize(4);
+        assertThat(twoRuns.subList(2, 4)).isEqualTo(twoRuns.subList(0, 2));
+    }
+
+    @Test
     void timeIsVirtual() {
         assertThat(said.get("timers")).containsExactly("60000", "5000 ms", "101 ticks, ended true");
     }
