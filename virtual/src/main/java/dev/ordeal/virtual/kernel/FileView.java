@@ -83,9 +83,20 @@ final class FileView {
             return root;
         }
         HOW.putLong(0, PATH_ONLY | CLOSES_ON_EXEC | (follows ? 0 : NO_FOLLOW)).putLong(16, IN_ROOT);
-        int found = (int) Linux.call(SystemCall.OPENAT2, root, Linux.path(path), HOW.address, 24);
+        int found = findBelow(root, path);
         Linux.close(root);
         return found;
+    }
+
+    /// Linux gives up at `..` if anything on the real machine was renamed or mounted meanwhile.
+    private static int findBelow(int root, String path) {
+        for (Waiting waiting = new Waiting(); ; ) {
+            long found = Linux.call(SystemCall.OPENAT2, root, Linux.path(path), HOW.address, 24);
+            if (found != LinuxError.AGAIN) {
+                return (int) found;
+            }
+            waiting.pause(Linux.ownNumber(), "find " + path);
+        }
     }
 
     /// Whether a descriptor of this supervisor is a plain file.

@@ -1,7 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
 import java.util.ArrayDeque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Waiting at an address in memory until another thread wakes whoever waits there. The locks of all languages are made of it.
@@ -31,7 +31,8 @@ final class Futexes {
 
     private record Waiter(LinuxThread thread, long call, int bits) {}
 
-    private final Map<Place, ArrayDeque<Waiter>> waiting = new HashMap<>();
+    /// In the order of waiting: a place has the number of a real inode in it.
+    private final Map<Place, ArrayDeque<Waiter>> waiting = new LinkedHashMap<>();
 
     long call(LinuxThread thread) {
         long[] a = thread.arguments;

@@ -105,6 +105,7 @@ final class KernelFiles {
         long up = reader.program.time(1);
         return switch (path) {
             case "/proc/mounts", "/etc/mtab" -> MOUNTS;
+            case "/proc/net/if_inet6", "/proc/self/net/if_inet6" -> addresses(reader);
             case "/proc/sys/fs/file-nr" -> "1024\t0\t1048576\n";
             case "/proc/uptime" -> String.format(Locale.ROOT, "%1$.2f %1$.2f\n", up / 1e9);
             case "/proc/stat" -> work(up / SECOND, (reader.program.time(0) - up) / SECOND);
@@ -117,6 +118,12 @@ final class KernelFiles {
             case "/proc/sys/kernel/random/boot_id" -> uuid(reader.program.name);
             default -> EMPTY.matcher(path).matches() ? "" : ofProcess(reader, path);
         };
+    }
+
+    /// The kernel draws their order for each network.
+    private static @Nullable String addresses(LinuxProcess reader) {
+        String real = Linux.text("/proc/" + reader.id + "/net/if_inet6");
+        return real.isEmpty() ? null : String.join("\n", real.lines().sorted().toList()) + "\n";
     }
 
     /// The answer to `uname`.
@@ -185,6 +192,8 @@ final class KernelFiles {
         for (int counter : COUNTERS_OF_STAT) {
             fields[counter - 3] = "0";
         }
+        fields[0] =
+                fields[0].equals("Z") ? "Z" : "S"; // The kernel may not have put it to sleep yet.
         fields[RESIDENT_OF_STAT - 3] = PAGES;
         return real.substring(0, third) + String.join(" ", fields);
     }
@@ -194,6 +203,7 @@ final class KernelFiles {
                 .replaceAll("(?m)^(RssFile|RssShmem|VmPTE|VmSwap):.*", "$1:\t       0 kB")
                 .replaceAll("(?m)^(\\w+_ctxt_switches|Cpus_allowed_list):.*", "$1:\t0")
                 .replaceAll("(?m)^(Cpus_allowed):.*", "$1:\t1")
+                .replaceAll("(?m)^(State):\t[^Z].*", "$1:\tS (sleeping)")
                 .replaceAll("(?m)^(SigQ):.*", "$1:\t0/4096");
     }
 }
