@@ -61,6 +61,7 @@ public final class LinuxProgram extends Node {
     private final Launcher launched;
     private final Filter filter;
     private final Processes processes = new Processes(this);
+    private final Lives lives;
     private final Turns turns;
     private boolean over;
 
@@ -82,7 +83,7 @@ public final class LinuxProgram extends Node {
         descriptors.put(0, program.input, false);
         descriptors.put(1, program.output, false);
         descriptors.put(2, program.errors, false);
-        program.turns.begins(descriptors);
+        program.lives.begins(descriptors);
         return program;
     }
 
@@ -98,7 +99,10 @@ public final class LinuxProgram extends Node {
         files = new FileCalls(this, start.folders);
         launched = Launcher.start(arguments(start), new TreeMap<>(start.environment));
         filter = Filter.of(launched);
-        turns = new Turns(this, filter, processes);
+        Futexes futexes = new Futexes();
+        Handover handover = new Handover(this, filter, process -> lives().ended(process));
+        lives = new Lives(this, filter, handover, futexes);
+        turns = new Turns(this, handover, lives, futexes);
     }
 
     private List<String> arguments(Start start) {
@@ -230,6 +234,10 @@ public final class LinuxProgram extends Node {
 
     Processes processes() {
         return processes;
+    }
+
+    Lives lives() {
+        return lives;
     }
 
     Turns turns() {

@@ -194,7 +194,7 @@ final class SignalCalls {
         boolean fatal = isFatal(to, signal);
         if (Linux.call(SystemCall.KILL, to.id, signal, 0) >= 0) {
             if (fatal) {
-                program.turns().ended(to);
+                program.lives().ended(to);
             } else {
                 sent(to, signal);
             }
@@ -227,8 +227,8 @@ final class SignalCalls {
         if (signal == SignalState.CHILD && !hears(to)) {
             return;
         }
-        if (program.turns().isDying(to)) {
-            program.turns().ended(to);
+        if (program.lives().isDying(to)) {
+            program.lives().ended(to);
             return;
         }
         to.signalsSent++;

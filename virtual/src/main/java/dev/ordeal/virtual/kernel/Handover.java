@@ -1,0 +1,201 @@
+package dev.ordeal.virtual.kernel;
+
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Gives a thread its answer, and waits until it stands still again: at its next call, in a loop, or where the [Tracer] holds it.
+final class Handover {
+    private static final int SECONDS_OF_WORK = 120;
+
+    /// A thread whose calls are all [no steps][Filter#isAside] is watched like one that makes none.
+    private static final int ASIDES_BETWEEN_LOOKS = 32;
+
+    /// Whoever works for so long without a call may wait for another thread.
+    private static final long LONG_WORK = 1_000_000_000;
+
+    private final LinuxProgram program;
+    private final Filter filter;
+    private final Consumer<LinuxProcess> onEnd;
+
+    /// Whether the thread that runs has been told the time in this turn.
+    private boolean knowsTime;
+
+    /// @param onEnd told of a process that ends while it is waited for
+    Handover(LinuxProgram program, Filter filter, Consumer<LinuxProcess> onEnd) {
+        this.program = program;
+        this.filter = filter;
+        this.onEnd = onEnd;
+    }
+
+    void turnBegins() {
+        knowsTime = false;
+    }
+
+    void answer(LinuxThread thread, long answer) {
+        if (!knowsTime || answer == Calls.BY_KERNEL || tellsTime(thread.call)) {
+            program.tellsTime(thread.process);
+            knowsTime = true;
+        }
+        if (thread.isHeld) {
+            Tracer.interrupt(thread.id);
+        }
+        thread.answered();
+        filter.answer(thread, answer);
+        if (thread.isHeld) {
+            Tracer.awaitStop(thread.id);
+            thread.carriedOut();
+            Tracer.letGoWithSignal(thread.id);
+            thread.isHeld = false;
+        }
+    }
+
+    /// Whether the answer is a time. Where a program reads it without a call, it stands still for the few microseconds of a turn, and
+    /// must not fall behind what else the program hears.
+    private static boolean tellsTime(int call) {
+        return switch (call) {
+            case SystemCall.CLOCK_GETTIME,
+                    SystemCall.GETTIMEOFDAY,
+                    SystemCall.TIME,
+                    SystemCall.TIMES ->
+                    true;
+            default -> false;
+        };
+    }
+
+    // Waiting for the next call
+
+    /// Takes a call that is there. If another thread made it than the one that runs, that one gets a turn later.
+    private void receive(LinuxThread running) {
+        LinuxThread caller = program.processes().thread(filter.receive());
+        if (caller != null) {
+            filter.tell(caller);
+            if (filter.isAside()) {
+                caller.answered();
+                filter.answer(caller, program.files.answerAside(caller));
+            } else if (caller != running) {
+                caller.ready();
+            }
+        }
+    }
+
+    /// Waits until a thread has made its next call. Nothing else of any program runs meanwhile.
+    ///
+    /// @return false if its process ended instead, or if it waits for others without a call
+    boolean awaitCall(LinuxThread thread) {
+        long begun = 0;
+        long since = 0;
+        long told = 0;
+        for (int looks = 1; !thread.hasCalled(); looks++) {
+            int ready = looks % ASIDES_BETWEEN_LOOKS == 0 ? 0 : filter.awaits(thread.process, 100);
+            if ((ready & 1) != 0) {
+                receive(thread);
+            } else if (ready != 0) {
+                onEnd.accept(thread.process);
+                return false;
+            } else {
+                program.checksMemory();
+                if (since == 0) {
+                    // Nearly all calls come before the first look, and need no clocks.
+                    begun = thread.workedNanos();
+                    since = Linux.clock(1);
+                }
+                if (thread.workedNanos() - begun > LONG_WORK) {
+                    if (spins(thread)) {
+                        return false;
+                    }
+                    begun = thread.workedNanos() + 4 * LONG_WORK; // It computes.
+                }
+                long seconds = (Linux.clock(1) - since) / 1_000_000_000L;
+                if (seconds / 10 > told) {
+                    told = seconds / 10;
+                    program.says(thread + " has made no system call for " + seconds + " seconds");
+                }
+                if (seconds >= SECONDS_OF_WORK) {
+                    long unused =
+                            Linux.call(SystemCall.KILL, thread.process.id, SignalState.KILL, 0);
+                }
+            }
+        }
+        return true;
+    }
+
+    void awaitTurn(@Nullable LinuxThread thread) {
+        if (thread != null && awaitCall(thread)) {
+            thread.ready();
+        }
+    }
+
+    /// Whether a thread waits for another one in a loop without calls. Then the others go on, and it looks again later.
+    private boolean spins(LinuxThread thread) {
+        if (!Tracer.seize(thread.id)) {
+            return false;
+        }
+        Tracer.interrupt(thread.id);
+        for (Waiting waiting = new Waiting(); !Tracer.hasStopped(thread.id); ) {
+            waiting.pause(thread.id, "stop");
+            int ready = filter.awaits(thread.process, 0);
+            if ((ready & 1) != 0) {
+                receive(thread);
+                if (thread.hasCalled()) {
+                    thread.isHeld = true; // It stops after this call, and is let go then.
+                    return false;
+                }
+            } else if (ready != 0) {
+                return false;
+            }
+        }
+        Spin spin = Spin.of(thread);
+        if (spin == null) {
+            Tracer.letGoWithSignal(thread.id);
+            return false;
+        }
+        thread.spin = spin;
+        thread.looksAgainIn(spin.pauseNanos());
+        return true;
+    }
+
+    /// Lets a thread look once more whether it can leave its loop.
+    void looksAgain(LinuxThread thread, Spin spin) {
+        if (spin.goesRound(thread)) {
+            thread.looksAgainIn(spin.pauseNanos());
+            return;
+        }
+        thread.spin = null;
+        Tracer.letGoWithSignal(thread.id);
+        awaitTurn(thread);
+    }
+
+    /// Lets the kernel carry out a call, and holds the thread at the event that it leads to.
+    ///
+    /// @param stops the number that the thread has then
+    /// @return false if the call failed, so that the thread made another one, or ended
+    boolean holds(LinuxThread thread, int stops) {
+        if (!thread.isHeld && !Tracer.seize(thread.id)) {
+            throw new IllegalStateException("cannot hold " + thread);
+        }
+        thread.isHeld = false;
+        answer(thread, Calls.BY_KERNEL);
+        for (Waiting waiting = new Waiting(); ; ) {
+            if (Tracer.hasStopped(stops)) {
+                if (Tracer.stoppedAtEvent()) {
+                    return true;
+                }
+                Tracer.letGoWithSignal(stops); // A signal came first, so the call failed.
+                boolean unused = awaitCall(thread);
+                return false;
+            }
+            waiting.pause(thread.id, "finish " + SystemCall.name(thread.call));
+            int ready = filter.awaits(thread.process, 0);
+            if ((ready & 1) != 0) {
+                receive(thread);
+                if (thread.hasCalled()) {
+                    thread.isHeld = true;
+                    return false;
+                }
+            } else if (ready != 0) {
+                onEnd.accept(thread.process);
+                return false;
+            }
+        }
+    }
+}
