@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Reading, writing, and the table of descriptors.
 final class DescriptorCalls {
-    private static final int NONBLOCKING = 0x800;
-    private static final int CLOSES_ON_EXEC = 0x80000;
     private static final int READ_AND_WRITE = 2;
 
     /// Linux reads and writes no more.
@@ -87,14 +85,14 @@ final class DescriptorCalls {
             case SystemCall.IOCTL -> in == null ? Calls.BY_KERNEL : settings(thread, in);
             case SystemCall.PIPE, SystemCall.PIPE2 -> {
                 long flags = thread.call == SystemCall.PIPE2 ? a[1] : 0;
-                PipeEnd[] ends = PipeEnd.pair((flags & NONBLOCKING) != 0);
-                yield pair(thread, ends[0], ends[1], (flags & CLOSES_ON_EXEC) != 0, a[0]);
+                PipeEnd[] ends = PipeEnd.pair((flags & Open.NONBLOCKING) != 0);
+                yield pair(thread, ends[0], ends[1], (flags & Open.CLOSES_ON_EXEC) != 0, a[0]);
             }
             case SystemCall.EVENTFD, SystemCall.EVENTFD2 -> {
                 long flags = thread.call == SystemCall.EVENTFD2 ? a[1] : 0;
                 Counter counter = new Counter(a[0] & 0xffff_ffffL, (flags & 1) != 0);
-                counter.nonblocking = (flags & NONBLOCKING) != 0;
-                yield program.open(thread, counter, (flags & CLOSES_ON_EXEC) != 0);
+                counter.nonblocking = (flags & Open.NONBLOCKING) != 0;
+                yield program.open(thread, counter, (flags & Open.CLOSES_ON_EXEC) != 0);
             }
             default -> copies.answer(thread);
         };
@@ -177,7 +175,7 @@ final class DescriptorCalls {
         long[] a = thread.arguments;
         if (a[0] != a[1]) {
             Descriptors table = thread.process.descriptors;
-            boolean closes = thread.call == SystemCall.DUP3 && (a[2] & CLOSES_ON_EXEC) != 0;
+            boolean closes = thread.call == SystemCall.DUP3 && (a[2] & Open.CLOSES_ON_EXEC) != 0;
             if (from != null) {
                 from.share();
                 table.put((int) a[1], from, closes);
@@ -192,16 +190,13 @@ final class DescriptorCalls {
     private long control(LinuxThread thread, Description in) {
         long[] a = thread.arguments;
         return switch ((int) a[1]) {
-            case GET_STATUS -> READ_AND_WRITE | (in.nonblocking ? NONBLOCKING : 0);
+            case GET_STATUS -> READ_AND_WRITE | (in.nonblocking ? Open.NONBLOCKING : 0);
             case SET_STATUS -> {
-                in.nonblocking = (a[2] & NONBLOCKING) != 0;
+                in.nonblocking = (a[2] & Open.NONBLOCKING) != 0;
                 yield 0;
             }
             case DUPLICATE, DUPLICATE_CLOSING -> {
-                int to = (int) a[2];
-                while (Linux.exists("/proc/" + thread.process.id + "/fd/" + to)) {
-                    to++;
-                }
+                int to = thread.process.freeDescriptor((int) a[2]);
                 yield duplicate(thread, in, a[1] == DUPLICATE_CLOSING, to);
             }
             case SET_FLAGS -> {

@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 /// What `/proc` says about the descriptors of a process. The kernel names inodes and mounts there by numbers of the real machine. A program
 /// gets those that `stat` gives it.
 final class DescriptorFiles {
-    private static final int HERE = -100;
-
     /// Where a link leads that stands for a pipe, a socket or a namespace.
     private static final Pattern NAMELESS = Pattern.compile("(\\w+):\\[\\d+]");
 
@@ -27,7 +25,7 @@ final class DescriptorFiles {
         int first = thread.call == SystemCall.READLINK ? 0 : 1;
         LinuxProcess process = thread.process;
         String name = thread.memory().text(a[first]);
-        String path = Paths.absolute(process, first == 0 ? HERE : a[0], name);
+        String path = Paths.absolute(process, first == 0 ? Open.HERE : a[0], name);
         String real = KernelFiles.real(process, path, false);
         int room = (int) a[first + 2];
         if (real == null || room <= 0 || Paths.isTooLong(real)) {
@@ -60,7 +58,7 @@ final class DescriptorFiles {
 
     /// The inode of what a link of the kernel stands for.
     private int number(String link) {
-        int file = Linux.open(link, FileView.PATH_ONLY);
+        int file = Linux.open(link, Open.PATH_ONLY);
         int number = view.number(FileView.inode(file), Linux.target(link));
         Linux.close(file);
         return number;

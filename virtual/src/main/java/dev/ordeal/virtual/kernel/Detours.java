@@ -114,10 +114,7 @@ final class Detours {
     ///
     /// @return the descriptor that it expects the memory at
     int divertBeginning() {
-        int free = 0;
-        while (Linux.exists("/proc/" + process.id + "/fd/" + free)) {
-            free++;
-        }
+        int free = process.freeDescriptor(0);
         byte[] first = Arrays.copyOf(Batch.CODE, Batch.ENTRY);
         filling(first)
                 .position(FIRST_DATA)

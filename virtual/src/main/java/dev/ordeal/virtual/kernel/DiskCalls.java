@@ -17,8 +17,6 @@ final class DiskCalls {
     /// The call has nothing to do with the disk.
     static final long OTHER = Long.MIN_VALUE + 3;
 
-    private static final int HERE = -100;
-
     /// A change of a file takes much longer than other calls, and programs are killed in the midst of several.
     static final long CHANGE_NANOS = 10_000;
 
@@ -72,7 +70,7 @@ final class DiskCalls {
             case SystemCall.FALLOCATE -> allocate(thread, (int) a[1], a[2], a[2] + a[3]);
             case SystemCall.FTRUNCATE -> truncate(file(process, (int) a[0]), a[1]);
             case SystemCall.TRUNCATE -> {
-                Path path = path(process, Paths.absolute(process, HERE, memory.text(a[0])));
+                Path path = path(process, Paths.absolute(process, Open.HERE, memory.text(a[0])));
                 yield path == null ? Calls.BY_KERNEL : truncate(opened(path, 0), a[1]);
             }
             case SystemCall.FSYNC, SystemCall.FDATASYNC ->
@@ -85,13 +83,13 @@ final class DiskCalls {
             case SystemCall.SYNC_FILE_RANGE -> 0; // It promises nothing about a loss of power.
             case SystemCall.UTIMENSAT -> times(thread, a[0], a[1], a[2], 1);
             case SystemCall.FUTIMESAT -> times(thread, a[0], a[1], a[2], 1_000);
-            case SystemCall.UTIMES -> times(thread, HERE, a[0], a[1], 1_000);
+            case SystemCall.UTIMES -> times(thread, Open.HERE, a[0], a[1], 1_000);
             case SystemCall.UTIME -> {
                 long time = a[1] == 0 ? program.time(0) : memory.i64(a[1] + 8) * 1_000_000_000L;
-                yield sets(thread, HERE, a[0], time);
+                yield sets(thread, Open.HERE, a[0], time);
             }
             case SystemCall.STATFS ->
-                    space(thread, Paths.absolute(process, HERE, memory.text(a[0])));
+                    space(thread, Paths.absolute(process, Open.HERE, memory.text(a[0])));
             case SystemCall.FSTATFS -> space(thread, Paths.absolute(process, a[0], ""));
             default -> OTHER;
         };
@@ -333,8 +331,7 @@ final class DiskCalls {
             disk.synced(file.disk());
             return 0;
         }
-        boolean isOpen = !Linux.target("/proc/" + process.id + "/fd/" + descriptor).isEmpty();
-        return isOpen ? 0 : LinuxError.BAD_DESCRIPTOR;
+        return process.hasOpen(descriptor) ? 0 : LinuxError.BAD_DESCRIPTOR;
     }
 
     private long syncMemory(LinuxProcess process, long from, long to) {

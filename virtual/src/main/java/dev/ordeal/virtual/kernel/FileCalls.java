@@ -9,11 +9,8 @@ import java.util.function.UnaryOperator;
 /// Files, for whoever asks. The kernel has them, in the folders that the machine shows. What is changed is the concern of [DiskCalls] and [NameCalls].
 /// Calls that nobody answers are named.
 final class FileCalls {
-    private static final int CLOSES_ON_EXEC = 0x80000;
-    private static final int NONBLOCKING = 0x800;
     private static final int DO_NOT_FOLLOW = 0x100;
     private static final int EMPTY_PATH = 0x1000;
-    private static final int HERE = -100;
     private static final int SET_STATUS = 4;
     private static final int MOUNTS_AGAIN = 0x20;
 
@@ -77,12 +74,12 @@ final class FileCalls {
         long[] a = thread.arguments;
         LinuxProcess process = thread.process;
         return switch (thread.call) {
-            case SystemCall.OPEN -> open(thread, HERE, a[0], a[1]);
-            case SystemCall.CREAT -> open(thread, HERE, a[0], 0x241);
+            case SystemCall.OPEN -> open(thread, Open.HERE, a[0], a[1]);
+            case SystemCall.CREAT -> open(thread, Open.HERE, a[0], 0x241);
             case SystemCall.OPENAT -> open(thread, a[0], a[1], a[2]);
             case SystemCall.OPENAT2 -> open(thread, a[0], a[1], thread.memory().i64(a[2]));
-            case SystemCall.STAT -> status(thread, HERE, a[0], 0, a[1]);
-            case SystemCall.LSTAT -> status(thread, HERE, a[0], DO_NOT_FOLLOW, a[1]);
+            case SystemCall.STAT -> status(thread, Open.HERE, a[0], 0, a[1]);
+            case SystemCall.LSTAT -> status(thread, Open.HERE, a[0], DO_NOT_FOLLOW, a[1]);
             case SystemCall.NEWFSTATAT -> status(thread, a[0], a[1], a[3], a[2]);
             case SystemCall.STATX -> status(thread, a[0], a[1], a[2], a[4]);
             case SystemCall.FSTAT -> status(process, (int) a[0], thread, a[1]);
@@ -99,9 +96,9 @@ final class FileCalls {
             case SystemCall.INOTIFY_INIT, SystemCall.INOTIFY_INIT1 -> {
                 long flags = thread.call == SystemCall.INOTIFY_INIT1 ? a[0] : 0;
                 FileNews news = new FileNews();
-                news.nonblocking = (flags & NONBLOCKING) != 0;
+                news.nonblocking = (flags & Open.NONBLOCKING) != 0;
                 machine.add(news);
-                yield program.open(thread, news, (flags & CLOSES_ON_EXEC) != 0);
+                yield program.open(thread, news, (flags & Open.CLOSES_ON_EXEC) != 0);
             }
             default -> {
                 long answer = disk.answer(thread);
@@ -134,7 +131,7 @@ final class FileCalls {
     /// Some names mean what is answered here.
     private long open(LinuxThread thread, long folder, long nameAt, long flags) {
         String name = thread.memory().text(nameAt);
-        boolean closes = (flags & CLOSES_ON_EXEC) != 0;
+        boolean closes = (flags & Open.CLOSES_ON_EXEC) != 0;
         String path = Paths.absolute(thread.process, folder, name);
         if (KernelFiles.isKernels(path) && path.contains("/.")) {
             path = Paths.resolved(thread.process, path, true);
@@ -234,7 +231,7 @@ final class FileCalls {
             if ((flags & EMPTY_PATH) == 0) {
                 return LinuxError.NO_ENTRY;
             }
-            if ((int) folder != HERE) {
+            if ((int) folder != Open.HERE) {
                 return status(thread.process, (int) folder, thread, to);
             }
         }

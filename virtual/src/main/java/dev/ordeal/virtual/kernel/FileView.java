@@ -37,8 +37,6 @@ final class FileView {
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares or changes it.
     private record Entry(String name, byte type, Inode inode, byte[] bytes) {}
 
-    static final int PATH_ONLY = 0x20_0000;
-    private static final int CLOSES_ON_EXEC = 0x8_0000;
     private static final int NO_FOLLOW = 0x2_0000;
     private static final int EMPTY_PATH = 0x1000;
     private static final int IN_ROOT = 0x10;
@@ -52,7 +50,6 @@ final class FileView {
     private static final int DISK = 0x6000;
     private static final int FILE = 0x8000;
     private static final int OF_LINK = 0x100;
-    private static final int HERE = -100;
     private static final int BLOCK_BYTES = 4096;
 
     private static final Scratch STATUS = new Scratch(STATUS_X_BYTES);
@@ -76,13 +73,14 @@ final class FileView {
         }
         String ofProcess = KernelFiles.real(process, path, follows);
         if (ofProcess != null) {
-            return Linux.open(ofProcess, PATH_ONLY | (follows ? 0 : NO_FOLLOW));
+            return Linux.open(ofProcess, Open.PATH_ONLY | (follows ? 0 : NO_FOLLOW));
         }
-        int root = Linux.open("/proc/" + process.id + "/root", PATH_ONLY);
+        int root = Linux.open("/proc/" + process.id + "/root", Open.PATH_ONLY);
         if (root < 0) {
             return root;
         }
-        HOW.putLong(0, PATH_ONLY | CLOSES_ON_EXEC | (follows ? 0 : NO_FOLLOW)).putLong(16, IN_ROOT);
+        HOW.putLong(0, Open.PATH_ONLY | Open.CLOSES_ON_EXEC | (follows ? 0 : NO_FOLLOW))
+                .putLong(16, IN_ROOT);
         int found = findBelow(root, path);
         Linux.close(root);
         return found;
@@ -145,7 +143,11 @@ final class FileView {
 
     private static long status(Path path) {
         return Linux.call(
-                SystemCall.NEWFSTATAT, HERE, Linux.path(path.toString()), STATUS.address, OF_LINK);
+                SystemCall.NEWFSTATAT,
+                Open.HERE,
+                Linux.path(path.toString()),
+                STATUS.address,
+                OF_LINK);
     }
 
     private static long status(int file) {

@@ -11,8 +11,6 @@ import java.util.Optional;
 /// The system calls that the supervisor itself makes. All return a negative error instead of setting `errno`. One thread at a time uses
 /// this class: the one that carries the simulation.
 final class Linux {
-    private static final int CLOSES_ON_EXEC = 0x80000;
-    private static final int NONBLOCKING = 0x800;
     private static final int BYTES_TO_READ = 0x541b;
 
     /// For paths.
@@ -140,7 +138,7 @@ final class Linux {
     }
 
     static int open(String path, int flags) {
-        return (int) call(SystemCall.OPEN, path(path), flags | CLOSES_ON_EXEC, 0);
+        return (int) call(SystemCall.OPEN, path(path), flags | Open.CLOSES_ON_EXEC, 0);
     }
 
     static boolean exists(String path) {
@@ -272,8 +270,8 @@ final class Linux {
     static int[] pair(boolean sockets) {
         long unused =
                 sockets
-                        ? call(SystemCall.SOCKETPAIR, 1, 1 | CLOSES_ON_EXEC, 0, SMALL.address)
-                        : call(SystemCall.PIPE2, SMALL.address, CLOSES_ON_EXEC, 0);
+                        ? call(SystemCall.SOCKETPAIR, 1, 1 | Open.CLOSES_ON_EXEC, 0, SMALL.address)
+                        : call(SystemCall.PIPE2, SMALL.address, Open.CLOSES_ON_EXEC, 0);
         return new int[] {SMALL.getInt(0), SMALL.getInt(4)};
     }
 
@@ -285,7 +283,7 @@ final class Linux {
 
     /// A descriptor that tells of changed files, and never waits.
     static int newsOfFiles() {
-        return (int) call(SystemCall.INOTIFY_INIT1, NONBLOCKING | CLOSES_ON_EXEC, 0, 0);
+        return (int) call(SystemCall.INOTIFY_INIT1, Open.NONBLOCKING | Open.CLOSES_ON_EXEC, 0, 0);
     }
 
     /// How many bytes can be read from a descriptor.

@@ -121,6 +121,19 @@ final class LinuxProcess {
         return Integer.parseInt(status.substring(status.lastIndexOf('\t', end) + 1, end).trim());
     }
 
+    boolean hasOpen(int descriptor) {
+        return !Linux.target("/proc/" + id + "/fd/" + descriptor).isEmpty();
+    }
+
+    /// The lowest descriptor that it does not use, from one on.
+    int freeDescriptor(int least) {
+        int descriptor = least;
+        while (descriptors.get(descriptor) != null || hasOpen(descriptor)) {
+            descriptor++;
+        }
+        return descriptor;
+    }
+
     /// How it sees users.
     Users users() {
         Users seen = users == null ? Users.of(id, "uid") : users;

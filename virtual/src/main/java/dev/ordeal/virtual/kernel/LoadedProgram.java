@@ -75,7 +75,7 @@ final class LoadedProgram implements Equipment.Loaded {
     }
 
     private int find(String path) {
-        return FileView.find(process, Paths.absolute(process, -100, path), true);
+        return FileView.find(process, Paths.absolute(process, Open.HERE, path), true);
     }
 
     /// The stack begins with a table: the number of arguments, their addresses, those of the environment, and facts from the kernel. The

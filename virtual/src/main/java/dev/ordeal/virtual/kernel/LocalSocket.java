@@ -124,7 +124,7 @@ final class LocalSocket extends Socket {
         return name.startsWith("@")
                 ? name
                 : Paths.resolved(
-                        thread.process, Paths.absolute(thread.process, -100, name), follows);
+                        thread.process, Paths.absolute(thread.process, Open.HERE, name), follows);
     }
 
     /// The supervisor makes the file, and is not kept from the real file system as the program is.

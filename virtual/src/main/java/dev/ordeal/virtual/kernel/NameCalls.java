@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
 /// The names that programs make, change and delete on the disk of their machine. The disk is told before the kernel does it, and so must
 /// not hear of a call that is going to fail.
 final class NameCalls {
-    private static final int HERE = -100;
-
     // Of open
     private static final int WRITES = 0x3;
     private static final int CREATES = 0x40;
@@ -18,7 +16,6 @@ final class NameCalls {
     private static final int TRUNCATES = 0x200;
     private static final int CHANGES = WRITES | CREATES | TRUNCATES;
     private static final int NO_FOLLOW = 0x2_0000;
-    private static final int PATH_ONLY = 0x20_0000;
     private static final int NAMELESS = 0x40_0000;
 
     private static final int REMOVES_FOLDER = 0x200;
@@ -43,12 +40,13 @@ final class NameCalls {
     long answer(LinuxThread thread) {
         long[] a = thread.arguments;
         return switch (thread.call) {
-            case SystemCall.MKDIR, SystemCall.MKNOD -> create(thread, name(thread, HERE, a[0]));
+            case SystemCall.MKDIR, SystemCall.MKNOD ->
+                    create(thread, name(thread, Open.HERE, a[0]));
             case SystemCall.MKDIRAT, SystemCall.MKNODAT -> create(thread, name(thread, a[0], a[1]));
-            case SystemCall.SYMLINK -> create(thread, name(thread, HERE, a[1]));
+            case SystemCall.SYMLINK -> create(thread, name(thread, Open.HERE, a[1]));
             case SystemCall.SYMLINKAT -> create(thread, name(thread, a[1], a[2]));
             case SystemCall.LINK ->
-                    link(thread, name(thread, HERE, a[0]), name(thread, HERE, a[1]));
+                    link(thread, name(thread, Open.HERE, a[0]), name(thread, Open.HERE, a[1]));
             case SystemCall.LINKAT -> {
                 String from = Paths.absolute(thread.process, a[0], thread.memory().text(a[1]));
                 boolean follows = (a[4] & FOLLOWS) != 0;
@@ -57,12 +55,12 @@ final class NameCalls {
                         Paths.resolved(thread.process, from, follows),
                         name(thread, a[2], a[3]));
             }
-            case SystemCall.UNLINK -> delete(thread, name(thread, HERE, a[0]), false);
-            case SystemCall.RMDIR -> delete(thread, name(thread, HERE, a[0]), true);
+            case SystemCall.UNLINK -> delete(thread, name(thread, Open.HERE, a[0]), false);
+            case SystemCall.RMDIR -> delete(thread, name(thread, Open.HERE, a[0]), true);
             case SystemCall.UNLINKAT ->
                     delete(thread, name(thread, a[0], a[1]), (a[2] & REMOVES_FOLDER) != 0);
             case SystemCall.RENAME ->
-                    rename(thread, name(thread, HERE, a[0]), name(thread, HERE, a[1]), 0);
+                    rename(thread, name(thread, Open.HERE, a[0]), name(thread, Open.HERE, a[1]), 0);
             case SystemCall.RENAMEAT ->
                     rename(thread, name(thread, a[0], a[1]), name(thread, a[2], a[3]), 0);
             case SystemCall.RENAMEAT2 ->
@@ -119,7 +117,7 @@ final class NameCalls {
     /// anybody use pipes and devices, behind which is the real machine.
     private long outside(LinuxProcess process, String name, long flags) {
         boolean isFile = name.startsWith("/") && !name.endsWith(" (deleted)");
-        if (!isFile || (flags & PATH_ONLY) != 0 || KernelFiles.isWritable(name)) {
+        if (!isFile || (flags & Open.PATH_ONLY) != 0 || KernelFiles.isWritable(name)) {
             return Calls.BY_KERNEL;
         }
         if (name.equals("/dev/tty")) {

@@ -9,8 +9,6 @@ final class NamedPipes {
     private static final int ACCESS = 0x3;
     private static final int ONLY_READS = 0;
     private static final int ONLY_WRITES = 1;
-    private static final int NONBLOCKING = 0x800;
-    private static final int CLOSES_ON_EXEC = 0x80000;
     private static final int READ_AND_WRITE = 2;
 
     /// Whoever opens a pipe waits for the other side, which must see it meanwhile.
@@ -39,12 +37,12 @@ final class NamedPipes {
         Opening opening = waiting.get(thread);
         PipeEnd end = opening == null ? null : opening.end;
         int access = (int) flags & ACCESS;
-        boolean nonblocking = (flags & NONBLOCKING) != 0;
+        boolean nonblocking = (flags & Open.NONBLOCKING) != 0;
         if (end == null) {
             if (access == ONLY_WRITES && nonblocking && !pipe.hasReader()) {
                 return LinuxError.NO_DEVICE;
             }
-            int real = Linux.open(path, READ_AND_WRITE | NONBLOCKING);
+            int real = Linux.open(path, READ_AND_WRITE | Open.NONBLOCKING);
             end = new PipeEnd(pipe, access != ONLY_WRITES, access != ONLY_READS, real);
             end.nonblocking = nonblocking;
         }
@@ -54,7 +52,7 @@ final class NamedPipes {
             return Calls.WAITS;
         }
         waiting.remove(thread);
-        return thread.process.program.open(thread, end, (flags & CLOSES_ON_EXEC) != 0);
+        return thread.process.program.open(thread, end, (flags & Open.CLOSES_ON_EXEC) != 0);
     }
 
     /// A signal has ended the wait, or the end of its process.

@@ -14,7 +14,7 @@ final class Netlink extends Description {
     /// Lets the kernel make one, at the lowest free descriptor.
     static long open(LinuxThread thread, boolean nonblocking, boolean closesOnExec) {
         LinuxProcess process = thread.process;
-        int descriptor = lowestFree(process);
+        int descriptor = process.freeDescriptor(0);
         thread.afterwards(() -> {
             int real = Linux.copy(process.handle, descriptor);
             if (real >= 0) {
@@ -24,15 +24,6 @@ final class Netlink extends Description {
             }
         });
         return Calls.BY_KERNEL;
-    }
-
-    private static int lowestFree(LinuxProcess process) {
-        int descriptor = 0;
-        while (process.descriptors.get(descriptor) != null
-                || !Linux.target("/proc/" + process.id + "/fd/" + descriptor).isEmpty()) {
-            descriptor++;
-        }
-        return descriptor;
     }
 
     @Override

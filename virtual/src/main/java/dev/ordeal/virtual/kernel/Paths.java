@@ -179,12 +179,12 @@ final class Paths {
 
     /// What a call means by a descriptor of a folder and a name.
     ///
-    /// @param at the descriptor; -100: the folder in which the process is
+    /// @param at the descriptor, or [Open#HERE]
     static String absolute(LinuxProcess process, long at, String name) {
         if (name.startsWith("/")) {
             return name;
         }
-        String from = "/proc/" + process.id + ((int) at == -100 ? "/cwd" : "/fd/" + (int) at);
+        String from = "/proc/" + process.id + ((int) at == Open.HERE ? "/cwd" : "/fd/" + (int) at);
         String folder = Linux.target(from);
         return name.isEmpty() ? folder : folder.equals("/") ? "/" + name : folder + "/" + name;
     }

@@ -7,7 +7,6 @@ import java.util.List;
 
 /// Waiting for several descriptors: `epoll`, `poll`, `select`.
 final class PollCalls {
-    private static final int CLOSES_ON_EXEC = 0x80000;
     private static final int NOT_OPEN = 32;
 
     private final LinuxProgram program;
@@ -21,7 +20,7 @@ final class PollCalls {
         return switch (thread.call) {
             case SystemCall.EPOLL_CREATE -> program.open(thread, new EventPoll(), false);
             case SystemCall.EPOLL_CREATE1 ->
-                    program.open(thread, new EventPoll(), (a[0] & CLOSES_ON_EXEC) != 0);
+                    program.open(thread, new EventPoll(), (a[0] & Open.CLOSES_ON_EXEC) != 0);
             case SystemCall.EPOLL_CTL ->
                     thread.process.descriptors.get(a[0]) instanceof EventPoll poll
                             ? poll.control(
@@ -88,7 +87,7 @@ final class PollCalls {
                 watched.add(in);
             } else if (descriptor >= 0) {
                 found = wanted & (Description.IN | Description.OUT); // A file is always ready.
-                if (!Linux.exists("/proc/" + thread.process.id + "/fd/" + descriptor)) {
+                if (!thread.process.hasOpen(descriptor)) {
                     found = NOT_OPEN;
                 }
             }

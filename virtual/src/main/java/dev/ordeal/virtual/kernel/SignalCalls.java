@@ -6,9 +6,6 @@ import java.util.List;
 /// Signals. The kernel keeps them and calls their handlers; what is decided here is when. A waiting call is answered with a request to
 /// restart it, which the kernel heeds after the handler.
 final class SignalCalls {
-    private static final int NONBLOCKING = 0x800;
-    private static final int CLOSES_ON_EXEC = 0x80000;
-
     private static final int OF_TIMER = -2;
     private static final Scratch INFORMATION = new Scratch(128);
 
@@ -63,8 +60,8 @@ final class SignalCalls {
         }
         long flags = thread.call == SystemCall.SIGNALFD4 ? a[3] : 0;
         SignalDescriptor signals = new SignalDescriptor(thread.process, wanted);
-        signals.nonblocking = (flags & NONBLOCKING) != 0;
-        return program.open(thread, signals, (flags & CLOSES_ON_EXEC) != 0);
+        signals.nonblocking = (flags & Open.NONBLOCKING) != 0;
+        return program.open(thread, signals, (flags & Open.CLOSES_ON_EXEC) != 0);
     }
 
     private static SignalState state(LinuxThread thread) {

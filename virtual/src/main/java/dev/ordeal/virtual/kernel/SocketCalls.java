@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 final class SocketCalls {
     private static final int NETLINK = 16;
     private static final int MULTIPATH_TCP = 262;
-    private static final int NONBLOCKING = 0x800;
-    private static final int CLOSES_ON_EXEC = 0x80000;
 
     // Flags of sending and receiving
     private static final int URGENT = 0x1;
@@ -57,9 +55,10 @@ final class SocketCalls {
                 return LinuxError.NOT_SUPPORTED;
             }
             LocalSocket[] ends = LocalSocket.pair(thread.process, (int) a[1] & 0xf);
-            ends[0].nonblocking = (a[1] & NONBLOCKING) != 0;
+            ends[0].nonblocking = (a[1] & Open.NONBLOCKING) != 0;
             ends[1].nonblocking = ends[0].nonblocking;
-            return descriptors.pair(thread, ends[0], ends[1], (a[1] & CLOSES_ON_EXEC) != 0, a[3]);
+            return descriptors.pair(
+                    thread, ends[0], ends[1], (a[1] & Open.CLOSES_ON_EXEC) != 0, a[3]);
         }
         Description in = thread.process.descriptors.get(a[0]);
         if (in == null) {
@@ -90,7 +89,8 @@ final class SocketCalls {
         int type = (int) a[1] & 0xf;
         int protocol = (int) a[2];
         if (family == NETLINK) {
-            return Netlink.open(thread, (a[1] & NONBLOCKING) != 0, (a[1] & CLOSES_ON_EXEC) != 0);
+            return Netlink.open(
+                    thread, (a[1] & Open.NONBLOCKING) != 0, (a[1] & Open.CLOSES_ON_EXEC) != 0);
         }
         Socket made = socket(thread.process, family, type);
         if (made == null) {
@@ -103,8 +103,8 @@ final class SocketCalls {
             program.lacks("sockets of protocol " + protocol);
             return LinuxError.NO_PROTOCOL;
         }
-        made.nonblocking = (a[1] & NONBLOCKING) != 0;
-        return program.open(thread, made, (a[1] & CLOSES_ON_EXEC) != 0);
+        made.nonblocking = (a[1] & Open.NONBLOCKING) != 0;
+        return program.open(thread, made, (a[1] & Open.CLOSES_ON_EXEC) != 0);
     }
 
     private @Nullable Socket socket(LinuxProcess owner, int family, int type) {
@@ -190,12 +190,12 @@ final class SocketCalls {
             return descriptors.waits(thread, socket, false);
         }
         long flags = thread.call == SystemCall.ACCEPT4 ? a[3] : 0;
-        accepted.nonblocking = (flags & NONBLOCKING) != 0;
+        accepted.nonblocking = (flags & Open.NONBLOCKING) != 0;
         byte[] from = accepted.remoteName();
         if (from != null) {
             SocketName.put(thread.memory(), a[1], a[2], from);
         }
-        return program.open(thread, accepted, (flags & CLOSES_ON_EXEC) != 0);
+        return program.open(thread, accepted, (flags & Open.CLOSES_ON_EXEC) != 0);
     }
 
     // Sending

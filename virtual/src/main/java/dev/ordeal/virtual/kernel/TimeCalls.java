@@ -3,8 +3,6 @@ package dev.ordeal.virtual.kernel;
 /// Clocks, sleeping, and timers.
 final class TimeCalls {
     private static final int ABSOLUTE = 1;
-    private static final int NONBLOCKING = 0x800;
-    private static final int CLOSES_ON_EXEC = 0x80000;
 
     // Clocks of the processor. A negative one has the number of a process or thread in it.
     private static final int OF_PROCESS = 2;
@@ -95,8 +93,8 @@ final class TimeCalls {
             }
             case SystemCall.TIMERFD_CREATE -> {
                 Alarm timer = new Alarm(program, (int) a[0], () -> {});
-                timer.nonblocking = (a[1] & NONBLOCKING) != 0;
-                yield program.open(thread, timer, (a[1] & CLOSES_ON_EXEC) != 0);
+                timer.nonblocking = (a[1] & Open.NONBLOCKING) != 0;
+                yield program.open(thread, timer, (a[1] & Open.CLOSES_ON_EXEC) != 0);
             }
             case SystemCall.TIMERFD_SETTIME ->
                     process.descriptors.get(a[0]) instanceof Alarm timer
