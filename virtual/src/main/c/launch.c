@@ -188,6 +188,26 @@ static int ask(long socket, struct request *what) {
   return ((struct nlmsgerr *)NLMSG_DATA((struct nlmsghdr *)answer))->error;
 }
 
+// The kernel completes an interface later, in threads of its own, and programs must not see how far those are. Asks until a byte of
+// the answer has certain bits, for ten seconds at most.
+static void await_answer(long socket, struct request *question, size_t at, unsigned char mask, unsigned char bits) {
+  question->head.nlmsg_flags = NLM_F_REQUEST;
+  for (int tries = 0; tries < 10000; tries++) {
+    struct request answer;
+    call(__NR_sendto, socket, question, question->head.nlmsg_len, 0, 0, 0);
+    if (call(__NR_recvfrom, socket, &answer, sizeof answer, 0, 0, 0) < 0) return;
+    if (answer.head.nlmsg_type != NLMSG_ERROR && (answer.rest[at] & mask) == bits) return;
+    call(__NR_poll, 0, 0, 1);
+  }
+}
+
+static void await_running(long socket, int index) {
+  struct request question;
+  begin(&question, RTM_GETLINK, 0);
+  ((struct ifinfomsg *)more(&question, sizeof(struct ifinfomsg)))->ifi_index = index;
+  await_answer(socket, &question, offsetof(struct ifinfomsg, ifi_flags), 0x40, 0x40 /* IFF_RUNNING */);
+}
+
 static void raise_interface(long socket, int index, uint32_t address, int bits) {
   struct request up, own;
   begin(&up, RTM_NEWLINK, 0);
@@ -206,7 +226,7 @@ static void raise_interface(long socket, int index, uint32_t address, int bits) 
   ask(socket, &own);
 }
 
-// The address of IPv6 ends as that of IPv4: fd10::2 beside 10.0.0.2. It is there at once, and the interface sends nothing because of it
+// The address of IPv6 ends as that of IPv4: fd10::2 beside 10.0.0.2. The interface sends nothing because of it
 // (no ARP, no address of the link), so that its counters are the same in each run.
 static void add_ipv6(long socket, int index, uint32_t address) {
   struct request silent, own;
@@ -222,10 +242,12 @@ static void add_ipv6(long socket, int index, uint32_t address) {
   struct ifaddrmsg *at = more(&own, sizeof *at);
   at->ifa_family = 10; // AF_INET6
   at->ifa_prefixlen = 64;
-  at->ifa_flags = IFA_F_NODAD;
   at->ifa_index = (unsigned)index;
   attribute(&own, IFA_ADDRESS, bytes, sizeof bytes);
-  ask(socket, &own);
+  if (ask(socket, &own) != 0) return;
+  own.head.nlmsg_type = RTM_GETADDR;
+  await_answer(socket, &own, offsetof(struct ifaddrmsg, ifa_flags), IFA_F_TENTATIVE, 0);
+  ask(socket, &silent); // Changes nothing, but waits for the lock under which the address gets its route.
 }
 
 // A pair of which both ends are here. Where the kernel has no such pairs, the machine has only its loopback interface.
@@ -259,6 +281,8 @@ static void network(uint32_t address) {
   if (ask(socket, &pair) == 0) {
     raise_interface(socket, 3, 0, 0);
     raise_interface(socket, 2, wire, 8);
+    await_running(socket, 2);
+    await_running(socket, 3);
     add_ipv6(socket, 2, address);
   }
   call(__NR_close, socket);
