@@ -5,13 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Gives a thread its answer, and waits until it stands still again: at its next call, in a loop, or where the [Tracer] holds it.
 final class Handover {
-    private static final int SECONDS_OF_WORK = 120;
-
     /// A thread whose calls are all [no steps][Filter#isAside] is watched like one that makes none.
     private static final int ASIDES_BETWEEN_LOOKS = 32;
-
-    /// Whoever works for so long without a call may wait for another thread.
-    private static final long LONG_WORK = 1_000_000_000;
 
     private final LinuxProgram program;
     private final Filter filter;
@@ -82,11 +77,12 @@ final class Handover {
     ///
     /// @return false if its process ended instead, or if it waits for others without a call
     boolean awaitCall(LinuxThread thread) {
-        long begun = 0;
-        long since = 0;
-        long told = 0;
+        Silence silence = null; // Nearly all calls come before the first look, and need no clocks.
         for (int looks = 1; !thread.hasCalled(); looks++) {
-            int ready = looks % ASIDES_BETWEEN_LOOKS == 0 ? 0 : filter.awaits(thread.process, 100);
+            int ready =
+                    looks % ASIDES_BETWEEN_LOOKS == 0
+                            ? 0
+                            : filter.awaits(thread.process, Silence.LOOK_MILLIS);
             if ((ready & 1) != 0) {
                 receive(thread);
             } else if (ready != 0) {
@@ -94,25 +90,13 @@ final class Handover {
                 return false;
             } else {
                 program.checksMemory();
-                if (since == 0) {
-                    // Nearly all calls come before the first look, and need no clocks.
-                    begun = thread.workedNanos();
-                    since = Linux.clock(1);
-                }
-                if (thread.workedNanos() - begun > LONG_WORK) {
+                silence = silence == null ? new Silence(thread) : silence;
+                silence.lasts();
+                if (silence.maySpin()) {
                     if (spins(thread)) {
                         return false;
                     }
-                    begun = thread.workedNanos() + 4 * LONG_WORK; // It computes.
-                }
-                long seconds = (Linux.clock(1) - since) / 1_000_000_000L;
-                if (seconds / 10 > told) {
-                    told = seconds / 10;
-                    program.says(thread + " has made no system call for " + seconds + " seconds");
-                }
-                if (seconds >= SECONDS_OF_WORK) {
-                    long unused =
-                            Linux.call(SystemCall.KILL, thread.process.id, SignalState.KILL, 0);
+                    silence.computes();
                 }
             }
         }

@@ -91,6 +91,12 @@ final class LinuxThread extends Strand {
         return Linux.clock((~process.id << 3) | 2);
     }
 
+    /// As `ps` shows it: `R` if it runs or waits for a processor, `Z` if it has ended, `X` if it is gone.
+    char realState() {
+        String stat = Linux.text("/proc/" + process.id + "/task/" + id + "/stat");
+        return stat.isEmpty() ? 'X' : stat.charAt(stat.lastIndexOf(") ") + 2);
+    }
+
     /// Its number, as the program sees it.
     int number() {
         if (innerNumber == 0) {

@@ -1,0 +1,53 @@
+package dev.ordeal.virtual.kernel;
+
+/// For how long a thread has made no system call. The time counts in which it works, or waits in the real kernel. A busy machine, or one
+/// that sleeps, adds nothing: a node must not be killed for that.
+final class Silence {
+    static final int LOOK_MILLIS = 100;
+
+    private static final long SECOND = 1_000_000_000;
+    private static final int SECONDS_BETWEEN_WORDS = 10;
+    private static final int MOST_SECONDS = 120;
+
+    private final LinuxThread thread;
+    private final long workedBefore;
+    private long worked;
+    private long waited;
+
+    /// Whoever has worked for so long may wait for another thread.
+    private long suspectAt = SECOND;
+
+    private int toldSeconds;
+
+    Silence(LinuxThread thread) {
+        this.thread = thread;
+        workedBefore = thread.workedNanos();
+    }
+
+    /// No call has come for the time of another look. Says so in the log now and then, and ends the process at last.
+    void lasts() {
+        long before = worked;
+        worked = thread.workedNanos() - workedBefore;
+        if (worked == before && thread.realState() != 'R') {
+            waited += LOOK_MILLIS * 1_000_000L;
+        }
+        if ((worked + waited) / SECOND >= toldSeconds + SECONDS_BETWEEN_WORDS) {
+            toldSeconds += SECONDS_BETWEEN_WORDS;
+            thread.process.program.says(
+                    thread + " has made no system call for " + toldSeconds + " seconds");
+        }
+        if (toldSeconds >= MOST_SECONDS) {
+            long unused = Linux.call(SystemCall.KILL, thread.process.id, SignalState.KILL, 0);
+        }
+    }
+
+    /// Whether it is time to look for a [Spin].
+    boolean maySpin() {
+        return worked > suspectAt;
+    }
+
+    /// It was looked at, and does not spin.
+    void computes() {
+        suspectAt = worked + 5 * SECOND;
+    }
+}
