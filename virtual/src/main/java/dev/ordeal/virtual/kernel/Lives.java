@@ -119,15 +119,19 @@ final class Lives {
             return;
         }
         processes.remove(thread);
-        if (thread.id != process.id) {
-            String gone = "/proc/" + process.id + "/task/" + thread.id;
-            for (Waiting waiting = new Waiting(); Linux.exists(gone); ) {
-                waiting.pause(thread.id, "end");
-            }
+        for (Waiting waiting = new Waiting(); !hasEnded(thread); ) {
+            waiting.pause(thread.id, "end");
         }
         if (thread.clearedAtEnd != 0) {
             futexes.wakeAll(thread, thread.clearedAtEnd);
         }
+    }
+
+    /// The first thread stays in `/proc` as long as its process.
+    private static boolean hasEnded(LinuxThread thread) {
+        int process = thread.process.id;
+        return (thread.id == process && thread.realState() == 'Z')
+                || !Linux.exists("/proc/" + process + "/task/" + thread.id);
     }
 
     boolean isDying(LinuxProcess process) {
@@ -154,14 +158,23 @@ final class Lives {
             return;
         }
         futexes.wakeEverybody();
-        program.signals.tellsParent(process);
+        tellsParent(process);
         for (LinuxProcess each : orphans) {
             processes.adopted(each);
             if (each.over) {
-                program.signals.tellsParent(each);
+                tellsParent(each);
             } else {
                 program.signals.sent(each, 0); // It may have asked for a signal at this moment.
             }
+        }
+    }
+
+    /// The launcher takes note of the end of an orphan, in real time. Until then a script that waits for a daemon would still find it.
+    private void tellsParent(LinuxProcess ended) {
+        program.signals.tellsParent(ended);
+        Waiting waiting = new Waiting();
+        while (ended.parent == null && Linux.exists("/proc/" + ended.id)) {
+            waiting.pause(ended.id, "go");
         }
     }
 }

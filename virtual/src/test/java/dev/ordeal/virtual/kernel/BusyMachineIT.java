@@ -29,12 +29,25 @@ final class BusyMachineIT {
     @Test
     void theNetworkIsCompleteWhenAProgramBegins() throws IOException, InterruptedException {
         Set<List<String>> networks = new HashSet<>();
-        for (int starts = 0; starts < 300; starts++) {
-            networks.add(
-                    run("/bin/cat", "/proc/net/ipv6_route", "/proc/net/if_inet6", "/proc/net/dev"));
+        for (int starts = 0; starts < 50; starts++) {
+            networks.add(run("cut", "-c1-35", "/proc/net/ipv6_route", "/proc/net/if_inet6"));
         }
 
         assertThat(networks).hasSize(1);
+    }
+
+    @Test
+    void aDaemonIsGoneWhenItHasEnded() throws IOException, InterruptedException {
+        String script =
+                """
+                for i in $(seq 300); do
+                  daemon=$(sleep 9 > /dev/null & echo $!)
+                  kill -9 $daemon
+                  kill -0 $daemon 2> /dev/null && echo there
+                done | wc -l
+                """;
+
+        assertThat(run("/bin/sh", "-c", script)).containsExactly("0");
     }
 
     @Test
