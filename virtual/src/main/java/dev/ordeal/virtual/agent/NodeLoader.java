@@ -32,8 +32,12 @@ final class NodeLoader extends URLClassLoader {
     /// Those of the jars, by the packages in them.
     private final Map<String, Manifest> manifests = new ConcurrentHashMap<>();
 
-    NodeLoader(List<Path> classPath) throws MalformedURLException {
+    private final List<String> shared;
+
+    /// @param shared the beginnings of the names of classes that it takes from this JVM
+    NodeLoader(List<Path> classPath, List<String> shared) throws MalformedURLException {
         super(new URL[0], getPlatformClassLoader());
+        this.shared = shared;
         for (Path each : classPath) {
             addURL(each.toUri().toURL());
         }
@@ -52,6 +56,11 @@ final class NodeLoader extends URLClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        for (String each : shared) {
+            if (name.startsWith(each)) {
+                return Agent.OURS.loadClass(name);
+            }
+        }
         Known found = known.get(name);
         if (found == null) {
             return super.loadClass(name, resolve);

@@ -48,6 +48,8 @@ public final class VirtualNode extends Node implements Executor {
     /// Loads the classes of its program, which finds it as the system class loader.
     public @Nullable ClassLoader loader;
 
+    private List<String> sharedClasses = List.of();
+
     /// Whether it runs a program, which ends with its last thread. Threads that a test starts are none.
     private boolean isProgram;
 
@@ -99,6 +101,12 @@ public final class VirtualNode extends Node implements Executor {
         simulation.threads.start(this, thread, main);
     }
 
+    /// Lets its program use this JVM's classes in some packages and below, which are compiled already in later runs. They must keep
+    /// nothing that changes a run.
+    public void shares(List<String> packages) {
+        sharedClasses = packages.stream().map(each -> each + ".").toList();
+    }
+
     /// Starts the main method of a program in a class loader of its own, so its static state is its own too.
     public void main(List<Path> classPath, String program, String... arguments) {
         isProgram = true;
@@ -118,7 +126,7 @@ public final class VirtualNode extends Node implements Executor {
 
     private void run(List<Path> classPath, String program, String... arguments) {
         try {
-            loader = new NodeLoader(classPath);
+            loader = new NodeLoader(classPath, sharedClasses);
             Thread.currentThread().setContextClassLoader(loader);
             Hooks.currentThread().setContextClassLoader(loader); // The one that the program sees.
             Method main = loader.loadClass(program).getMethod("main", String[].class);

@@ -14,6 +14,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -21,6 +22,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 final class SimulatedJvmMain {
     /// Longer than any run takes, unless something in it waits for ever.
     private static final Duration LONGEST = Duration.ofDays(2);
+
+    /// To load and compile these anew would take a seventh of a short run.
+    private static final List<String> JSON =
+            List.of(
+                    "com.fasterxml.jackson.annotation",
+                    "com.fasterxml.jackson.core",
+                    "com.fasterxml.jackson.databind");
 
     public static void main(String[] arguments) throws InterruptedException {
         PrintStream answers = System.out;
@@ -51,6 +59,7 @@ final class SimulatedJvmMain {
             }
             VirtualNode ordeal = simulation.node("ordeal");
             ordeal.surroundings.output(log::println, log::println);
+            ordeal.shares(JSON);
             ordeal.main(ChildJvm.classPath(), InsideRun.class.getName(), request[1]);
             try {
                 simulation.run(LONGEST.toNanos());
