@@ -120,7 +120,8 @@ final class Detours {
                 .position(FIRST_DATA)
                 .putLong(free)
                 .putLong(Batch.SHARED_BYTES)
-                .putLong(Tracer.divert(process.id, unused));
+                .putLong(Registers.get(process.id, Registers.NEXT_INSTRUCTION));
+        Registers.set(process.id, Registers.NEXT_INSTRUCTION, unused);
         Preparation.write(process, unused, first);
         return free;
     }

@@ -9,12 +9,7 @@ import java.util.stream.Stream;
 
 /// A program that the [Tracer] holds before its first instruction, when it can still get more arguments.
 final class LoadedProgram implements Equipment.Loaded {
-    private static final int GET_REGISTERS = 12;
-    private static final int SET_REGISTERS = 13;
-    private static final int STACK_POINTER = 152;
     private static final int WORD = 8;
-
-    private static final Scratch REGISTERS = new Scratch(216);
 
     private final LinuxProcess process;
 
@@ -81,9 +76,7 @@ final class LoadedProgram implements Equipment.Loaded {
     /// The stack begins with a table: the number of arguments, their addresses, those of the environment, and facts from the kernel. The
     /// table moves down, and the new texts come where it ended.
     private void insert(List<String> options) {
-        long unused =
-                Linux.call(SystemCall.PTRACE, GET_REGISTERS, process.id, 0, REGISTERS.address);
-        long table = REGISTERS.getLong(STACK_POINTER);
+        long table = Registers.get(process.id, Registers.STACK_POINTER);
         long count = process.memory.i64(table);
         int size = (int) (end(table + WORD * (count + 2)) - table);
         byte[] texts = (String.join("\0", options) + "\0").getBytes(StandardCharsets.UTF_8);
@@ -103,8 +96,7 @@ final class LoadedProgram implements Equipment.Loaded {
         } catch (Memory.BadAddress e) {
             return; // Its own arguments have filled the stack to the end of a page.
         }
-        REGISTERS.putLong(STACK_POINTER, moved);
-        unused = Linux.call(SystemCall.PTRACE, SET_REGISTERS, process.id, 0, REGISTERS.address);
+        Registers.set(process.id, Registers.STACK_POINTER, moved);
     }
 
     /// The addresses of the environment end with a zero, and so do the pairs of facts after them.

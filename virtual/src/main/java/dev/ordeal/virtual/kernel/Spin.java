@@ -7,11 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// is known by its registers, which [go round][Rounds]. Wherever it was stopped, it is left at the place of the round where they are least, so that
 /// runs do not differ by it. It goes one round further now and then, until it leaves the loop.
 final class Spin {
-    private static final int GET_REGISTERS = 12;
     private static final int ONE_INSTRUCTION = 9;
-    private static final int GET_FLOATING_REGISTERS = 14;
-    private static final int GENERAL_BYTES = 216;
-    private static final int REGISTERS_BYTES = GENERAL_BYTES + 512;
     private static final byte PUSH_FLAGS = (byte) 0x9c;
 
     /// What has not gone round twice by then is taken for work.
@@ -19,8 +15,6 @@ final class Spin {
 
     private static final long FIRST_PAUSE = 20_000;
     private static final long LONGEST_PAUSE = 1_000_000;
-
-    private static final Scratch REGISTERS = new Scratch(REGISTERS_BYTES);
 
     private final byte[] place;
     private long pause = FIRST_PAUSE;
@@ -68,13 +62,11 @@ final class Spin {
     /// The registers of a stopped thread; null if it must be let go here: a system call comes next, or an instruction that would keep the mark
     /// of being stepped.
     private static byte @Nullable [] registers(LinuxThread thread) {
-        long unused = Linux.call(SystemCall.PTRACE, GET_REGISTERS, thread.id, 0, REGISTERS.address);
-        long floating = REGISTERS.address + GENERAL_BYTES;
-        unused = Linux.call(SystemCall.PTRACE, GET_FLOATING_REGISTERS, thread.id, 0, floating);
-        byte[] code = thread.memory().bytes(REGISTERS.getLong(Tracer.NEXT_INSTRUCTION), 2);
+        byte[] code =
+                thread.memory().bytes(Registers.get(thread.id, Registers.NEXT_INSTRUCTION), 2);
         boolean isCall = code[0] == 0x0f && code[1] == 0x05;
         boolean keepsFlags = code[0] == PUSH_FLAGS || code[1] == PUSH_FLAGS;
-        return isCall || keepsFlags ? null : REGISTERS.bytes(REGISTERS_BYTES);
+        return isCall || keepsFlags ? null : Registers.all(thread.id);
     }
 
     private static byte @Nullable [] next(LinuxThread thread) {

@@ -7,11 +7,6 @@ final class Tracer {
     private static final int INTERRUPT = 0x4207;
     private static final int EVENT_MESSAGE = 0x4201;
     private static final int DETACH = 17;
-    private static final int GET_REGISTER = 3;
-    private static final int SET_REGISTER = 6;
-
-    /// Where that register is among the others.
-    static final int NEXT_INSTRUCTION = 128;
 
     /// A fork, a vfork, a clone, an exec.
     private static final int EVENTS = 1 << 1 | 1 << 2 | 1 << 3 | 1 << 4;
@@ -68,16 +63,6 @@ final class Tracer {
     static int message(int thread) {
         long unused = Linux.call(SystemCall.PTRACE, EVENT_MESSAGE, thread, 0, WORD.address);
         return (int) WORD.getLong(0);
-    }
-
-    /// Lets a stopped thread go on at another instruction.
-    ///
-    /// @return the one at which it would have gone on
-    static long divert(int thread, long to) {
-        long unused =
-                Linux.call(SystemCall.PTRACE, GET_REGISTER, thread, NEXT_INSTRUCTION, WORD.address);
-        unused = Linux.call(SystemCall.PTRACE, SET_REGISTER, thread, NEXT_INSTRUCTION, to);
-        return WORD.getLong(0);
     }
 
     static void letGo(int thread) {

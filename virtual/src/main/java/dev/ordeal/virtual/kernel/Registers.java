@@ -1,0 +1,43 @@
+package dev.ordeal.virtual.kernel;
+
+/// The registers of a thread that the [Tracer] has stopped, by their places among all.
+final class Registers {
+    /// The number of a call before it, and its answer after it.
+    static final int ANSWER = 80;
+
+    static final int SECOND_ARGUMENT = 104;
+    static final int FIRST_ARGUMENT = 112;
+
+    /// The call that the kernel would begin again.
+    static final int CALL = 120;
+
+    static final int NEXT_INSTRUCTION = 128;
+    static final int STACK_POINTER = 152;
+
+    // Of ptrace
+    private static final int GET = 3;
+    private static final int SET = 6;
+    private static final int GET_GENERAL = 12;
+    private static final int GET_FLOATING = 14;
+
+    private static final int GENERAL_BYTES = 216;
+    private static final Scratch VALUES = new Scratch(GENERAL_BYTES + 512);
+
+    private Registers() {}
+
+    static long get(int thread, int register) {
+        long unused = Linux.call(SystemCall.PTRACE, GET, thread, register, VALUES.address);
+        return VALUES.getLong(0);
+    }
+
+    static void set(int thread, int register, long value) {
+        long unused = Linux.call(SystemCall.PTRACE, SET, thread, register, value);
+    }
+
+    static byte[] all(int thread) {
+        long unused = Linux.call(SystemCall.PTRACE, GET_GENERAL, thread, 0, VALUES.address);
+        long floating = VALUES.address + GENERAL_BYTES;
+        unused = Linux.call(SystemCall.PTRACE, GET_FLOATING, thread, 0, floating);
+        return VALUES.bytes(VALUES.size());
+    }
+}
