@@ -30,7 +30,8 @@ final class Calls {
 
     long answer(LinuxThread thread) {
         try {
-            return answerTo(thread);
+            long answer = answerTo(thread);
+            return answer == WAITS ? Interruption.of(thread) : answer;
         } catch (Memory.BadAddress e) {
             return LinuxError.BAD_ADDRESS;
         }

@@ -127,6 +127,7 @@ final class DiskCalls {
         if (nanos == 0 || thread.isLate()) {
             return false;
         }
+        thread.waitsForDisk = true;
         thread.waitsUntil(program.nanos() + nanos);
         return true;
     }
@@ -306,6 +307,7 @@ final class DiskCalls {
 
     private long sync(LinuxThread thread, LongSupplier sync) {
         if (disk.holds()) {
+            thread.waitsForDisk = true;
             thread.looksAgainIn(1_000_000);
             return Calls.WAITS;
         }

@@ -5,6 +5,7 @@ import java.nio.ByteOrder;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// A set of descriptors that a program watches (`epoll`).
@@ -40,7 +41,7 @@ final class EventPoll extends Description {
         }
     }
 
-    private final Map<Integer, Interest> interests = new LinkedHashMap<>();
+    private final SequencedMap<Integer, Interest> interests = new LinkedHashMap<>();
 
     /// Adds, changes or removes an interest.
     ///
@@ -85,7 +86,9 @@ final class EventPoll extends Description {
     /// @return the number of events
     long take(Memory memory, long to, int most) {
         ByteBuffer events = EVENTS.clear().limit(EVENT_BYTES * Math.min(most, MOST_EVENTS));
+        int passed = 0;
         for (Interest each : interests.values()) {
+            passed++;
             int ready = each.ready();
             if (ready != 0) {
                 each.heard = each.in.changes();
@@ -96,10 +99,21 @@ final class EventPoll extends Description {
                 }
             }
         }
+        if (!events.hasRemaining()) {
+            putLast(passed);
+        }
         if (events.position() > 0) {
             memory.put(to, events.array(), events.arrayOffset(), events.position());
         }
         return events.position() / EVENT_BYTES;
+    }
+
+    /// Those that found no room come first next time. Otherwise busy descriptors would keep them out for ever.
+    private void putLast(int count) {
+        for (int i = 0; i < count; i++) {
+            Map.Entry<Integer, Interest> first = interests.firstEntry();
+            interests.putLast(first.getKey(), first.getValue());
+        }
     }
 
     /// The descriptor is closed, and the description may live on: Linux forgets an interest with the last descriptor.

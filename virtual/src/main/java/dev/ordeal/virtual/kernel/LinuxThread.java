@@ -38,6 +38,12 @@ final class LinuxThread extends Strand {
     /// The bytes that its call has written or read so far, while it waits to go on with the rest.
     int transferred;
 
+    /// No signal ends such a wait.
+    boolean waitsForDisk;
+
+    /// While it calls `sigsuspend` in place of its own call.
+    @Nullable WaitMask suspendedBy;
+
     private long deadline = NEVER;
 
     private @Nullable Runnable afterwards;
@@ -117,6 +123,7 @@ final class LinuxThread extends Strand {
         waited = false;
         woken = false;
         late = false;
+        waitsForDisk = false;
         transferred = 0;
         deadline = NEVER;
     }
@@ -178,6 +185,14 @@ final class LinuxThread extends Strand {
         }
     }
 
+    boolean hasDeadline() {
+        return deadline != NEVER;
+    }
+
+    long nanosLeft() {
+        return Math.max(0, deadline - process.program.nanos());
+    }
+
     /// Looks at its call again after a while, whatever happens.
     void looksAgainIn(long nanos) {
         long mine = callsMade;
@@ -192,6 +207,12 @@ final class LinuxThread extends Strand {
 
     /// Does something when the kernel has carried out the call.
     void afterwards(Runnable task) {
+        afterwards = task;
+    }
+
+    /// The same before the program sees the answer.
+    void holdAfterAnswer(Runnable task) {
+        isHeld = isHeld || Tracer.seize(id);
         afterwards = task;
     }
 

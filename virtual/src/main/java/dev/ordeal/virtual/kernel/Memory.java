@@ -23,6 +23,9 @@ record Memory(int process) {
         }
     }
 
+    /// Programs say "for ever" with the greatest number, which has no room in nanoseconds.
+    private static final long MOST_SECONDS = 4_000_000_000L;
+
     private static final int PIECE = 1 << 20;
     private static final int PAGE = 4096;
     private static final Scratch BUFFER = new Scratch(PIECE);
@@ -101,8 +104,18 @@ record Memory(int process) {
 
     /// Seconds and nanoseconds, in nanoseconds.
     long nanos(long address) {
+        return time(address, 1);
+    }
+
+    /// Seconds and microseconds, in nanoseconds.
+    long micros(long address) {
+        return time(address, 1_000);
+    }
+
+    private long time(long address, int unit) {
         move(READ, address, 16);
-        return BUFFER.getLong(0) * 1_000_000_000L + BUFFER.getLong(8);
+        return Math.min(BUFFER.getLong(0), MOST_SECONDS) * 1_000_000_000L
+                + BUFFER.getLong(8) * unit;
     }
 
     // Writing
@@ -142,6 +155,11 @@ record Memory(int process) {
                 address,
                 Math.floorDiv(nanos, 1_000_000_000L),
                 Math.floorMod(nanos, 1_000_000_000L));
+    }
+
+    /// As seconds and microseconds.
+    void putMicros(long address, long nanos) {
+        putLongs(address, nanos / 1_000_000_000L, nanos % 1_000_000_000L / 1_000);
     }
 
     // Pieces, as readv and writev name them

@@ -96,6 +96,7 @@ final class PollCalls {
         }
         if (ready > 0 || time == 0 || thread.isLate()) {
             thread.memory().put(a[0], bytes);
+            TimeLeft.tell(thread);
             return ready;
         }
         return nothing(thread, time, watched);
@@ -139,10 +140,7 @@ final class PollCalls {
         }
         long time = LinuxThread.NEVER;
         if (a[4] != 0) {
-            time =
-                    thread.call == SystemCall.SELECT
-                            ? memory.i64(a[4]) * 1_000_000_000L + memory.i64(a[4] + 8) * 1_000
-                            : memory.nanos(a[4]);
+            time = thread.call == SystemCall.SELECT ? memory.micros(a[4]) : memory.nanos(a[4]);
         }
         if (ready > 0 || time == 0 || thread.isLate()) {
             for (int set = 0; set < 3; set++) {
@@ -150,6 +148,7 @@ final class PollCalls {
                     memory.put(a[set + 1], found[set]);
                 }
             }
+            TimeLeft.tell(thread);
             return ready;
         }
         return nothing(thread, time, watched);

@@ -109,8 +109,7 @@ final class ProcessCalls {
     private void replacesUsage(LinuxThread thread, long at) {
         if (at != 0) {
             TimeCalls.putUsage(thread.memory(), at, 0); // A bad address fails here.
-            thread.isHeld = thread.isHeld || Tracer.seize(thread.id);
-            thread.afterwards(() ->
+            thread.holdAfterAnswer(() ->
                     TimeCalls.putUsage(thread.memory(), at, program.processes().forgetsAwaited()));
         }
     }

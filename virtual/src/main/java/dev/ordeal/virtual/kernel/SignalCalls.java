@@ -3,8 +3,7 @@ package dev.ordeal.virtual.kernel;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Signals. The kernel keeps them and calls their handlers; what is decided here is when. A waiting call is answered with a request to
-/// restart it, which the kernel heeds after the handler.
+/// Signals. The kernel keeps them and calls their handlers; what is decided here is when. [Interruption] ends the calls that wait.
 final class SignalCalls {
     private static final int OF_TIMER = -2;
     private static final Scratch INFORMATION = new Scratch(128);
@@ -30,6 +29,10 @@ final class SignalCalls {
                     Calls.BY_KERNEL;
             case SystemCall.PAUSE -> Calls.WAITS;
             case SystemCall.RT_SIGSUSPEND -> {
+                if (thread.suspendedBy != null) {
+                    thread.suspendedBy.resume(thread);
+                    yield Calls.BY_KERNEL;
+                }
                 long blocked = thread.memory().i64(a[0]);
                 yield (state(thread).pending() & ~blocked) != 0 ? Calls.BY_KERNEL : Calls.WAITS;
             }
@@ -66,62 +69,6 @@ final class SignalCalls {
 
     private static SignalState state(LinuxThread thread) {
         return SignalState.of(thread.process.id, thread.id);
-    }
-
-    /// What a call that waits is answered with because a signal came; [Calls#WAITS] if none did.
-    long interruption(LinuxThread thread) {
-        if (thread.signalsSeen == thread.process.signalsSent
-                || thread.call == SystemCall.RT_SIGTIMEDWAIT) {
-            return Calls.WAITS;
-        }
-        SignalState state = state(thread);
-        if (state.pending() == 0) {
-            thread.signalsSeen = thread.process.signalsSent;
-        }
-        if ((state.own() & ~state.blocked()) == 0
-                && !isChosen(thread, state.shared() & ~state.blocked())) {
-            return Calls.WAITS;
-        }
-        if (thread.transferred > 0) {
-            return thread.transferred;
-        }
-        return switch (thread.call) {
-            case SystemCall.PAUSE,
-                    SystemCall.SELECT,
-                    SystemCall.PSELECT6,
-                    SystemCall.POLL,
-                    SystemCall.PPOLL,
-                    SystemCall.EPOLL_WAIT,
-                    SystemCall.EPOLL_PWAIT,
-                    SystemCall.EPOLL_PWAIT2,
-                    SystemCall.NANOSLEEP,
-                    SystemCall.CLOCK_NANOSLEEP ->
-                    LinuxError.RESTART_WITHOUT_HANDLER;
-            default -> LinuxError.RESTART;
-        };
-    }
-
-    /// Whether the kernel has woken this thread for a signal of its process. It prefers the first thread, and for the end of a child the one
-    /// that started it; if that one blocks the signal, it takes the next that does not.
-    private static boolean isChosen(LinuxThread thread, long signals) {
-        LinuxProcess process = thread.process;
-        for (int signal = 1; signal <= 64; signal++) {
-            long bit = SignalState.bit(signal);
-            if ((signals & bit) == 0) {
-                continue;
-            }
-            LinuxThread preferred =
-                    signal == SignalState.CHILD && process.lastMaker != null
-                            ? process.lastMaker
-                            : process.threads.get(process.id);
-            if (preferred == thread
-                    || preferred == null
-                    || preferred.isOver()
-                    || (SignalState.of(process.id, preferred.id).blocked() & bit) != 0) {
-                return true;
-            }
-        }
-        return false;
     }
 
     // Sending

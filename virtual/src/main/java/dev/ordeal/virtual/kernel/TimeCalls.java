@@ -2,7 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 /// Clocks, sleeping, and timers.
 final class TimeCalls {
-    private static final int ABSOLUTE = 1;
+    static final int ABSOLUTE = 1;
 
     // Clocks of the processor. A negative one has the number of a process or thread in it.
     private static final int OF_PROCESS = 2;
@@ -46,7 +46,7 @@ final class TimeCalls {
             case SystemCall.GETTIMEOFDAY -> {
                 program.passes(LOOKS_NANOS);
                 if (a[0] != 0) {
-                    putMicros(memory, a[0], program.time(0));
+                    memory.putMicros(a[0], program.time(0));
                 }
                 yield 0;
             }
@@ -62,15 +62,14 @@ final class TimeCalls {
                 long nanos = memory.nanos(a[0]);
                 yield process.monitor.isCaller(thread, nanos)
                         ? process.monitor.sleep(thread, nanos)
-                        : sleep(thread, program.nanos() + nanos, a[1]);
+                        : sleep(thread, program.nanos() + nanos);
             }
             case SystemCall.CLOCK_NANOSLEEP -> {
                 long time = memory.nanos(a[2]);
                 boolean absolute = (a[1] & ABSOLUTE) != 0;
                 yield sleep(
                         thread,
-                        absolute ? program.worldTime((int) a[0], time) : program.nanos() + time,
-                        absolute ? 0 : a[3]);
+                        absolute ? program.worldTime((int) a[0], time) : program.nanos() + time);
             }
             case SystemCall.TIMES -> {
                 program.passes(LOOKS_NANOS);
@@ -163,24 +162,14 @@ final class TimeCalls {
     /// Writes a `struct rusage`.
     static void putUsage(Memory memory, long at, long busyNanos) {
         memory.put(at, new byte[144]);
-        putMicros(memory, at, busyNanos);
+        memory.putMicros(at, busyNanos);
     }
 
-    private static void putMicros(Memory memory, long at, long nanos) {
-        memory.putLongs(at, nanos / 1_000_000_000L, nanos % 1_000_000_000L / 1_000);
-    }
-
-    /// @param rest where the program wants the time that was left if a signal ended the sleep; 0: nowhere
-    private long sleep(LinuxThread thread, long until, long rest) {
+    private long sleep(LinuxThread thread, long until) {
         if (thread.isLate()) {
             return 0;
         }
-        if (!thread.hasWaited()) {
-            thread.waitsUntil(Math.max(until, program.nanos() + SHORTEST_SLEEP));
-            if (rest != 0) {
-                thread.memory().putNanos(rest, Math.max(0, until - program.nanos()));
-            }
-        }
+        thread.waitsUntil(Math.max(until, program.nanos() + SHORTEST_SLEEP));
         return Calls.WAITS;
     }
 
@@ -234,18 +223,14 @@ final class TimeCalls {
         long left = alarm.left();
         boolean sets = thread.call == SystemCall.SETITIMER;
         if (sets) {
-            long first = a[1] == 0 ? 0 : micros(memory, a[1] + 16);
-            alarm.set(first, a[1] == 0 ? 0 : micros(memory, a[1]));
+            long first = a[1] == 0 ? 0 : memory.micros(a[1] + 16);
+            alarm.set(first, a[1] == 0 ? 0 : memory.micros(a[1]));
         }
         long old = sets ? a[2] : a[1];
         if (old != 0) {
-            putMicros(memory, old, every);
-            putMicros(memory, old + 16, left);
+            memory.putMicros(old, every);
+            memory.putMicros(old + 16, left);
         }
         return 0;
-    }
-
-    private static long micros(Memory memory, long at) {
-        return memory.i64(at) * 1_000_000_000L + memory.i64(at + 8) * 1_000;
     }
 }

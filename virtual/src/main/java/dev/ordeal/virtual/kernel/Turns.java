@@ -55,9 +55,6 @@ final class Turns {
             long answer;
             try {
                 answer = calls.answer(thread);
-                if (answer == Calls.WAITS) {
-                    answer = program.signals.interruption(thread);
-                }
             } catch (Memory.Gone e) {
                 lives.ended(thread.process);
                 return;
@@ -78,6 +75,9 @@ final class Turns {
             }
             if (thread.isHeld) {
                 continue; // Only this thread of the supervisor can let it go.
+            }
+            if (thread.suspendedBy != null && thread.call == SystemCall.RT_SIGSUSPEND) {
+                continue; // No other thread may take its signal.
             }
             if (turn <= 0 || yields) {
                 thread.ready();

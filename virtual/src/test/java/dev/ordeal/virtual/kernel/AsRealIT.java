@@ -79,7 +79,7 @@ final class AsRealIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"children.py", "file_locks.py"})
+    @ValueSource(strings = {"children.py", "file_locks.py", "waits.py"})
     void processesWaitForEachOther(String name) throws IOException, InterruptedException {
         pythonPrograms(name);
     }

@@ -1,0 +1,74 @@
+package dev.ordeal.virtual.kernel;
+
+/// What a signal does to a call that waits. Mostly the call is answered with a request to restart it, which the kernel heeds after the
+/// handler.
+final class Interruption {
+    private Interruption() {}
+
+    /// The answer; [Calls#WAITS] if no signal ends the wait.
+    static long of(LinuxThread thread) {
+        if (thread.signalsSeen == thread.process.signalsSent
+                || thread.call == SystemCall.RT_SIGTIMEDWAIT
+                || thread.waitsForDisk) {
+            return Calls.WAITS;
+        }
+        SignalState state = SignalState.of(thread.process.id, thread.id);
+        if (state.pending() == 0) {
+            thread.signalsSeen = thread.process.signalsSent;
+            return Calls.WAITS;
+        }
+        WaitMask mask = WaitMask.of(thread);
+        long masked = mask == null ? 0 : thread.memory().i64(mask.address());
+        long admitted = ~(state.blocked() | masked);
+        if ((state.own() & admitted) != 0 || isChosen(thread, state.shared() & admitted)) {
+            TimeLeft.tell(thread);
+            return thread.transferred > 0 ? thread.transferred : restart(thread);
+        }
+        if (mask == null || (state.pending() & state.blocked() & ~masked) == 0) {
+            return Calls.WAITS;
+        }
+        TimeLeft.tell(thread);
+        mask.suspend(thread);
+        return 0;
+    }
+
+    /// A handler cannot have a call restarted whose time would begin again.
+    private static long restart(LinuxThread thread) {
+        return switch (thread.call) {
+            case SystemCall.PAUSE,
+                    SystemCall.SELECT,
+                    SystemCall.PSELECT6,
+                    SystemCall.POLL,
+                    SystemCall.PPOLL,
+                    SystemCall.EPOLL_WAIT,
+                    SystemCall.EPOLL_PWAIT,
+                    SystemCall.EPOLL_PWAIT2 ->
+                    LinuxError.RESTART_WITHOUT_HANDLER;
+            default ->
+                    thread.hasDeadline() ? LinuxError.RESTART_WITHOUT_HANDLER : LinuxError.RESTART;
+        };
+    }
+
+    /// Whether the kernel has woken this thread for a signal of its process. It prefers the first thread, and for the end of a child the one
+    /// that started it; if that one blocks the signal, it takes the next that does not.
+    private static boolean isChosen(LinuxThread thread, long signals) {
+        LinuxProcess process = thread.process;
+        for (int signal = 1; signal <= 64; signal++) {
+            long bit = SignalState.bit(signal);
+            if ((signals & bit) == 0) {
+                continue;
+            }
+            LinuxThread preferred =
+                    signal == SignalState.CHILD && process.lastMaker != null
+                            ? process.lastMaker
+                            : process.threads.get(process.id);
+            if (preferred == thread
+                    || preferred == null
+                    || preferred.isOver()
+                    || (SignalState.of(process.id, preferred.id).blocked() & bit) != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
