@@ -35,6 +35,11 @@ abstract class Description {
         return -1;
     }
 
+    /// Whether it can be read and written, as `open` says it.
+    int directions() {
+        return Open.READS_AND_WRITES;
+    }
+
     /// Reads into the memory of a program.
     ///
     /// @return the number of bytes, 0 at the end, an error, or [Calls#WAITS] if there is nothing yet

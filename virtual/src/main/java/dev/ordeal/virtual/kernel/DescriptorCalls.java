@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Reading, writing, and the table of descriptors.
 final class DescriptorCalls {
-    private static final int READ_AND_WRITE = 2;
-
     /// Linux reads and writes no more.
     private static final int MOST_OF_A_CALL = 0x7fff_f000;
 
@@ -112,6 +110,11 @@ final class DescriptorCalls {
 
     /// Opens two descriptors and writes their numbers.
     long pair(LinuxThread thread, Description one, Description other, boolean closes, long to) {
+        if (!thread.process.hasRoomFor(2)) {
+            one.release();
+            other.release();
+            return LinuxError.TOO_MANY_DESCRIPTORS;
+        }
         int first = program.open(thread, one, closes);
         int second = program.open(thread, other, closes);
         thread.memory().putInts(to, first, second);
@@ -190,14 +193,16 @@ final class DescriptorCalls {
     private long control(LinuxThread thread, Description in) {
         long[] a = thread.arguments;
         return switch ((int) a[1]) {
-            case GET_STATUS -> READ_AND_WRITE | (in.nonblocking ? Open.NONBLOCKING : 0);
+            case GET_STATUS -> in.directions() | (in.nonblocking ? Open.NONBLOCKING : 0);
             case SET_STATUS -> {
                 in.nonblocking = (a[2] & Open.NONBLOCKING) != 0;
                 yield 0;
             }
             case DUPLICATE, DUPLICATE_CLOSING -> {
                 int to = thread.process.freeDescriptor((int) a[2]);
-                yield duplicate(thread, in, a[1] == DUPLICATE_CLOSING, to);
+                yield to < Linux.mostDescriptors(thread.process.id)
+                        ? duplicate(thread, in, a[1] == DUPLICATE_CLOSING, to)
+                        : LinuxError.TOO_MANY_DESCRIPTORS;
             }
             case SET_FLAGS -> {
                 thread.process.descriptors.closesOnExec((int) a[0], (a[2] & 1) != 0);

@@ -372,7 +372,10 @@ final class DiskCalls {
             file = Linux.copy(process.handle, (int) folder);
         } else {
             String name = thread.memory().text(nameAt);
-            file = FileView.find(process, Paths.absolute(process, folder, name), true);
+            boolean ofLink =
+                    thread.call == SystemCall.UTIMENSAT
+                            && (thread.arguments[3] & Open.OF_LINK) != 0;
+            file = FileView.find(process, Paths.absolute(process, folder, name), !ofLink);
         }
         if (file >= 0) {
             view.sets(FileView.inode(file), time, program.time(0));

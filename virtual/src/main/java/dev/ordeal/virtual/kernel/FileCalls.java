@@ -9,7 +9,6 @@ import java.util.function.UnaryOperator;
 /// Files, for whoever asks. The kernel has them, in the folders that the machine shows. What is changed is the concern of [DiskCalls] and [NameCalls].
 /// Calls that nobody answers are named.
 final class FileCalls {
-    private static final int DO_NOT_FOLLOW = 0x100;
     private static final int EMPTY_PATH = 0x1000;
     private static final int SET_STATUS = 4;
     private static final int MOUNTS_AGAIN = 0x20;
@@ -79,7 +78,7 @@ final class FileCalls {
             case SystemCall.OPENAT -> open(thread, a[0], a[1], a[2]);
             case SystemCall.OPENAT2 -> open(thread, a[0], a[1], thread.memory().i64(a[2]));
             case SystemCall.STAT -> status(thread, Open.HERE, a[0], 0, a[1]);
-            case SystemCall.LSTAT -> status(thread, Open.HERE, a[0], DO_NOT_FOLLOW, a[1]);
+            case SystemCall.LSTAT -> status(thread, Open.HERE, a[0], Open.OF_LINK, a[1]);
             case SystemCall.NEWFSTATAT -> status(thread, a[0], a[1], a[3], a[2]);
             case SystemCall.STATX -> status(thread, a[0], a[1], a[2], a[4]);
             case SystemCall.FSTAT -> status(process, (int) a[0], thread, a[1]);
@@ -240,7 +239,7 @@ final class FileCalls {
         int file =
                 provided != null
                         ? Linux.inMemory(provided)
-                        : FileView.find(thread.process, path, (flags & DO_NOT_FOLLOW) == 0);
+                        : FileView.find(thread.process, path, (flags & Open.OF_LINK) == 0);
         return file < 0 ? file : answer(thread, file, Linux.target("/proc/self/fd/" + file), to);
     }
 

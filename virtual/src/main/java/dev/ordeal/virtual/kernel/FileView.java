@@ -49,7 +49,6 @@ final class FileView {
     private static final int FOLDER = 0x4000;
     private static final int DISK = 0x6000;
     private static final int FILE = 0x8000;
-    private static final int OF_LINK = 0x100;
     private static final int BLOCK_BYTES = 4096;
 
     private static final Scratch STATUS = new Scratch(STATUS_X_BYTES);
@@ -147,7 +146,7 @@ final class FileView {
                 Open.HERE,
                 Linux.path(path.toString()),
                 STATUS.address,
-                OF_LINK);
+                Open.OF_LINK);
     }
 
     private static long status(int file) {

@@ -251,6 +251,11 @@ final class Linux {
         return (int) call(SystemCall.PIDFD_OPEN, number, 0, 0);
     }
 
+    static int mostDescriptors(int process) {
+        long failure = call(SystemCall.PRLIMIT64, process, 7 /* RLIMIT_NOFILE */, 0, SMALL.address);
+        return failure < 0 ? Integer.MAX_VALUE : SMALL.getInt(0);
+    }
+
     /// A copy of another process's descriptor; negative if it has none.
     static int copy(int process, int descriptor) {
         return (int) call(SystemCall.PIDFD_GETFD, process, descriptor, 0);

@@ -15,6 +15,7 @@ final class LinuxError {
     static final long BAD_ADDRESS = -14;
     static final long EXISTS = -17;
     static final long INVALID = -22;
+    static final long TOO_MANY_DESCRIPTORS = -24;
     static final long NOT_A_TERMINAL = -25;
     static final long NO_SPACE = -28;
     static final long READ_ONLY = -30;

@@ -122,16 +122,26 @@ final class LinuxProcess {
     }
 
     boolean hasOpen(int descriptor) {
-        return !Linux.target("/proc/" + id + "/fd/" + descriptor).isEmpty();
+        return descriptors.get(descriptor) != null
+                || !Linux.target("/proc/" + id + "/fd/" + descriptor).isEmpty();
     }
 
     /// The lowest descriptor that it does not use, from one on.
     int freeDescriptor(int least) {
         int descriptor = least;
-        while (descriptors.get(descriptor) != null || hasOpen(descriptor)) {
+        while (hasOpen(descriptor)) {
             descriptor++;
         }
         return descriptor;
+    }
+
+    /// Whether its limit allows so many more descriptors. It is looked from above, where mostly all are free.
+    boolean hasRoomFor(int count) {
+        int free = 0;
+        for (int each = Linux.mostDescriptors(id) - 1; each >= 0 && free < count; each--) {
+            free += hasOpen(each) ? 0 : 1;
+        }
+        return free == count;
     }
 
     /// How it sees users.

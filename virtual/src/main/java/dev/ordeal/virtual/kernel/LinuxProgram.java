@@ -318,6 +318,8 @@ public final class LinuxProgram extends Node {
         int made = filter.add(thread, description.lookalike(), closesOnExec, at);
         if (made >= 0) {
             thread.process.descriptors.put(made, description, closesOnExec);
+        } else {
+            description.release();
         }
         return made;
     }

@@ -53,6 +53,14 @@ final class PipeEnd extends Description {
     }
 
     @Override
+    int directions() {
+        if (reads && writes) {
+            return Open.READS_AND_WRITES;
+        }
+        return reads ? Open.READS : Open.WRITES;
+    }
+
+    @Override
     void changed() {
         looks();
         super.changed();
@@ -66,7 +74,7 @@ final class PipeEnd extends Description {
             ready |= hadWriter && !pipe.hasWriter() ? HANGUP : 0;
         }
         if (writes) {
-            ready |= pipe.bytes.room() > 0 ? OUT : 0;
+            ready |= pipe.bytes.room() >= PAGE ? OUT : 0;
             ready |= pipe.hasReader() ? 0 : ERROR;
         }
         return ready;
@@ -83,7 +91,7 @@ final class PipeEnd extends Description {
             return LinuxError.BAD_DESCRIPTOR;
         }
         if (pipe.bytes.size() == 0) {
-            return !pipe.hasWriter() || to.isEmpty() ? 0 : Calls.WAITS;
+            return !pipe.hasWriter() || Memory.size(to) == 0 ? 0 : Calls.WAITS;
         }
         byte[] taken = pipe.bytes.take(Memory.size(to));
         memory.scatter(to, taken);

@@ -23,6 +23,7 @@ final class PollCalls {
                     program.open(thread, new EventPoll(), (a[0] & Open.CLOSES_ON_EXEC) != 0);
             case SystemCall.EPOLL_CTL ->
                     thread.process.descriptors.get(a[0]) instanceof EventPoll poll
+                                    && thread.process.hasOpen((int) a[2])
                             ? poll.control(
                                     (int) a[1],
                                     (int) a[2],
@@ -127,6 +128,8 @@ final class PollCalls {
             if (in != null) {
                 state = in.ready();
                 watched.add(in);
+            } else if (!thread.hasWaited() && !thread.process.hasOpen(descriptor)) {
+                return LinuxError.BAD_DESCRIPTOR;
             }
             int readable = Description.IN | Description.HANGUP | Description.ERROR;
             if (toRead && (state & readable) != 0) {

@@ -185,6 +185,9 @@ final class SocketCalls {
         if (socket.refusesAccept()) {
             return LinuxError.INVALID;
         }
+        if (!thread.process.hasRoomFor(1)) {
+            return LinuxError.TOO_MANY_DESCRIPTORS;
+        }
         Socket accepted = socket.accept();
         if (accepted == null) {
             return descriptors.waits(thread, socket, false);
@@ -253,9 +256,13 @@ final class SocketCalls {
         return send(
                 thread,
                 socket,
-                memory.pieces(memory.i64(message + PIECES), (int) memory.i64(message + COUNT)),
+                pieces(memory, message),
                 new Target(memory.i64(message), memory.i32(message + NAME_SIZE), notes),
                 flags);
+    }
+
+    private static List<Memory.Piece> pieces(Memory memory, long message) {
+        return memory.pieces(memory.i64(message + PIECES), (int) memory.i64(message + COUNT));
     }
 
     private static int controlRoom(Memory memory, long message) {
@@ -288,11 +295,17 @@ final class SocketCalls {
         long[] a = thread.arguments;
         for (int count = 0; count < (int) a[2]; count++) {
             long message = a[1] + (long) count * (MESSAGE + 8);
-            long sent = sendMessage(thread, socket, message, (int) a[3]);
+            int flags = (int) a[3] | (count > 0 ? Socket.DO_NOT_WAIT : 0);
+            long sent = sendMessage(thread, socket, message, flags);
             if (sent < 0) {
                 return count > 0 ? count : sent;
             }
-            thread.memory().putInt(message + MESSAGE, (int) sent);
+            Memory memory = thread.memory();
+            memory.putInt(message + MESSAGE, (int) sent);
+            thread.transferred = 0;
+            if (sent < Memory.size(pieces(memory, message))) {
+                return count + 1L;
+            }
         }
         return a[2];
     }
@@ -348,8 +361,7 @@ final class SocketCalls {
 
     private long receiveMessage(LinuxThread thread, Socket socket, long message, int flags) {
         Memory memory = thread.memory();
-        List<Memory.Piece> to =
-                memory.pieces(memory.i64(message + PIECES), (int) memory.i64(message + COUNT));
+        List<Memory.Piece> to = pieces(memory, message);
         Envelope envelope = new Envelope();
         long received = receive(thread, socket, to, flags, envelope);
         if (received < 0) {

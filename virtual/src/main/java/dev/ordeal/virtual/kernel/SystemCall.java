@@ -162,6 +162,7 @@ final class SystemCall {
     static final int RT_TGSIGQUEUEINFO = 297;
     static final int RECVMMSG = 299;
     static final int SYNCFS = 306;
+    static final int PRLIMIT64 = 302;
     static final int SENDMMSG = 307;
     static final int SETNS = 308;
     static final int GETCPU = 309;

@@ -86,7 +86,15 @@ final class AsRealIT {
 
     /// What programs in other languages ask the kernel for.
     @ParameterizedTest
-    @ValueSource(strings = {"ipv6.py", "descriptors.py", "copies.py", "news.py", "locks.py"})
+    @ValueSource(
+            strings = {
+                "ipv6.py",
+                "descriptors.py",
+                "copies.py",
+                "news.py",
+                "locks.py",
+                "limits.py"
+            })
     void pythonPrograms(String name) throws IOException, InterruptedException {
         Path program = Path.of("src/test/python", name).toAbsolutePath();
         isTheSame(List.of("python3", program.toString()));
