@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Leads the system calls of a program in Go through its [Batch]. Go reads each connection until nothing is left and polls before each
@@ -44,9 +44,7 @@ final class Detours {
     private static final int IS_CODE = 1;
 
     /// @param call where the instruction of the call is, from the beginning of the code
-    private record Place(int call, int movedBytes) {}
-
-    private static final Map<String, List<Place>> PLACES = new HashMap<>();
+    record Place(int call, int movedBytes) {}
 
     private final LinuxProcess process;
     private final long code;
@@ -66,10 +64,7 @@ final class Detours {
         long entry = facts.getOrDefault(9L /* AT_ENTRY */, 0L);
         for (MemoryMap.Region region : MemoryMap.of(process.id)) {
             if (region.isCode() && region.overlaps(entry, entry + 1)) {
-                List<Place> places =
-                        PLACES.computeIfAbsent(
-                                region.content(process.id),
-                                each -> places(process.memory.bytes(region)));
+                List<Place> places = Code.of(process, region).calls();
                 int room = places.isEmpty() ? 0 : room(process.memory, facts);
                 return room < Batch.ENTRY + places.size() * DETOUR_BYTES
                         ? null
@@ -79,21 +74,16 @@ final class Detours {
         return null;
     }
 
-    private static List<Place> places(byte[] code) {
-        List<Place> places = new ArrayList<>();
-        for (int call = 16; call < code.length - 16; call++) {
-            if (code[call] != 0x0f || code[call + 1] != 0x05) {
-                continue;
-            }
-            for (Known each : KNOWN) {
-                byte[] known = each.code();
-                int from = call - (each.before + each.moved).length() / 2;
-                if (Arrays.equals(code, from, from + known.length, known, 0, known.length)) {
-                    places.add(new Place(call, each.moved.length() / 2));
-                }
+    /// Empty unless the code around a system call is known.
+    static Optional<Place> place(byte[] code, int call) {
+        for (Known each : KNOWN) {
+            byte[] known = each.code();
+            int from = call - (each.before + each.moved).length() / 2;
+            if (Arrays.equals(code, from, from + known.length, known, 0, known.length)) {
+                return Optional.of(new Place(call, each.moved.length() / 2));
             }
         }
-        return places;
+        return Optional.empty();
     }
 
     /// How many bytes follow the code in its last page; 0 if there is code in several parts.

@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
@@ -27,14 +26,6 @@ final class Preparation {
 
     private static final Scratch CODE = new Scratch(512);
     private static final Scratch TIMES = new Scratch(40);
-
-    /// Where code reads the processor's counter: its place, and that of the instruction that uses the upper half; 0 if it is elsewhere.
-    private record Reading(int at, int size, int upper) {}
-
-    /// @param masks where code asks for [random numbers of the processor][ProcessorChance]
-    private record Places(List<Reading> readings, List<Integer> masks) {}
-
-    private static final Map<String, Places> PLACES = new HashMap<>();
 
     private Preparation() {}
 
@@ -216,64 +207,10 @@ final class Preparation {
                     && !region.isShared()
                     && region.name().startsWith("/")
                     && process.scanned.add(region.from())) {
-                Places places =
-                        PLACES.computeIfAbsent(
-                                region.content(process.id),
-                                each -> places(process.memory.bytes(region)));
-                places.readings.forEach(each -> stop(process, region.from(), each));
-                places.masks.forEach(at -> write(process, region.from() + at, (byte) 0));
+                Code code = Code.of(process, region);
+                code.readings().forEach(each -> each.stop(process, region.from()));
+                code.masks().forEach(at -> write(process, region.from() + at, (byte) 0));
             }
-        }
-    }
-
-    private static Places places(byte[] code) {
-        return new Places(readings(code), ProcessorChance.masks(code));
-    }
-
-    /// Two bytes alone can be anything. So only where the next instructions shift the upper half, or where the code waits for all others
-    /// first, as it does for this instruction.
-    private static List<Reading> readings(byte[] code) {
-        List<Reading> readings = new java.util.ArrayList<>();
-        for (int at = 3; at < code.length - 24; at++) {
-            if (code[at] != 0x0f) {
-                continue;
-            }
-            int size = code[at + 1] == 0x31 ? 2 : starts(code, at, 0x0f, 0x01, 0xf9) ? 3 : 0;
-            if (size == 0) {
-                continue;
-            }
-            int upper = 0;
-            for (int next = at + size; upper == 0 && next < at + 20; next++) {
-                upper = starts(code, next, 0x48, 0xc1, 0xe2, 0x20) ? next : 0;
-            }
-            if (upper > 0 || starts(code, at - 3, 0x0f, 0xae, 0xe8)) {
-                readings.add(new Reading(at, size, upper));
-            }
-        }
-        return readings;
-    }
-
-    private static boolean starts(byte[] code, int at, int... bytes) {
-        for (int i = 0; i < bytes.length; i++) {
-            if (code[at + i] != (byte) bytes[i]) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /// `xor eax, eax` in place of the reading, and `xor edx, edx` in place of the shift.
-    private static void stop(LinuxProcess process, long base, Reading reading) {
-        byte[] lower = {0x31, (byte) 0xc0, (byte) 0x90};
-        write(process, base + reading.at, java.util.Arrays.copyOf(lower, reading.size));
-        if (reading.upper > 0) {
-            write(
-                    process,
-                    base + reading.upper,
-                    (byte) 0x31,
-                    (byte) 0xd2,
-                    (byte) 0x90,
-                    (byte) 0x90);
         }
     }
 }

@@ -23,25 +23,16 @@ final class ProcessorChance {
 
     /// The places of the bytes that must become 0. Two bytes alone can be anything, so all three steps must be there: the question,
     /// `cpuid`, and the look at this one bit.
-    static List<Integer> masks(byte[] code) {
+    static List<Integer> masks(byte[] code, int cpuid) {
         ByteBuffer words = ByteBuffer.wrap(code).order(ByteOrder.LITTLE_ENDIAN);
         List<Integer> places = new ArrayList<>();
-        for (int at = 0; at < code.length - NEAR - Integer.BYTES; at++) {
-            if (!isCpuid(code, at)) {
-                continue;
-            }
-            for (Feature each : FEATURES) {
-                int mask = asks(words, at, each) ? mask(words, at, each) : -1;
-                if (mask >= 0) {
-                    places.add(mask + Integer.numberOfTrailingZeros(each.mask) / Byte.SIZE);
-                }
+        for (Feature each : FEATURES) {
+            int mask = asks(words, cpuid, each) ? mask(words, cpuid, each) : -1;
+            if (mask >= 0) {
+                places.add(mask + Integer.numberOfTrailingZeros(each.mask) / Byte.SIZE);
             }
         }
         return places;
-    }
-
-    private static boolean isCpuid(byte[] code, int at) {
-        return code[at] == 0x0f && code[at + 1] == (byte) 0xa2;
     }
 
     private static boolean asks(ByteBuffer code, int cpuid, Feature feature) {

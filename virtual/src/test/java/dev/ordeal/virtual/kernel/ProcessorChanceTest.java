@@ -20,11 +20,11 @@ final class ProcessorChanceTest {
     })
     void onlyTheLookAtTheFeatureIsChanged(String name, String before, String after) {
         byte[] code = code(before);
-        ProcessorChance.masks(code).forEach(at -> code[at] = 0);
+        Code.of(code).masks().forEach(at -> code[at] = 0);
         assertThat(code).as(name).isEqualTo(code(after));
     }
 
     private static byte[] code(String digits) {
-        return HexFormat.of().parseHex(digits.replace(" ", "") + "90".repeat(32));
+        return HexFormat.of().parseHex("90".repeat(32) + digits.replace(" ", "") + "90".repeat(32));
     }
 }
