@@ -20,7 +20,7 @@ def outcome(call):
 
 
 poll = select.epoll()
-print("closed", outcome(lambda: select.select([99], [], [], 0)), outcome(lambda: poll.register(99)))
+print("closed", outcome(lambda: select.select([30], [], [], 0)), outcome(lambda: poll.register(30)))
 
 reading, writing = os.pipe()
 print("directions", [fcntl.fcntl(end, fcntl.F_GETFL) & os.O_ACCMODE for end in (reading, writing)])
