@@ -80,12 +80,8 @@ final class Preparation {
                         .orElseThrow();
         int size = (int) (region.to() - region.from());
         ByteBuffer image = process.memory.structure(base, size);
+        // There is nothing at the end, or the table of sections, which no program needs.
         int place = size - CLOCK.length;
-        for (int at = place; at < size; at++) {
-            if (image.get(at) != 0) {
-                return; // There is no room, so the program makes system calls, which is slower.
-            }
-        }
         write(process, base + place, CLOCK);
         long counter = top(process) - 8;
         write(process, base + place + CLOCK_DATA + 40, bytes(counter));
