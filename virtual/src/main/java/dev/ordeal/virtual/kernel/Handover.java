@@ -34,6 +34,9 @@ final class Handover {
         if (thread.isHeld) {
             Tracer.interrupt(thread.id);
         }
+        if (thread.isHeld || thread.mayBeSignalled()) {
+            awaitSleep(thread);
+        }
         thread.answered();
         filter.answer(thread, answer);
         if (thread.isHeld) {
@@ -41,6 +44,13 @@ final class Handover {
             thread.carriedOut();
             Tracer.letGoWithSignal(thread.id);
             thread.isHeld = false;
+        }
+    }
+
+    /// A signal wakes a thread in its call for a moment. Older kernels drop an answer that comes just then, and the call is made twice.
+    private static void awaitSleep(LinuxThread thread) {
+        for (Waiting waiting = new Waiting(); thread.realState() == 'R'; ) {
+            waiting.pause(thread.id, "wait for its answer");
         }
     }
 

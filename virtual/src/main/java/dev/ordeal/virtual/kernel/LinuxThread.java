@@ -28,6 +28,7 @@ final class LinuxThread extends Strand {
 
     private long callsMade;
     private long callsAnswered;
+    private long signalsBeforeCall;
 
     // Waiting
     private boolean queued;
@@ -120,6 +121,7 @@ final class LinuxThread extends Strand {
         this.notification = notification;
         this.call = call;
         callsMade++;
+        signalsBeforeCall = process.signalsSent;
         waited = false;
         woken = false;
         late = false;
@@ -135,6 +137,11 @@ final class LinuxThread extends Strand {
     /// Whether it has made a call since the last answer, and so stands still.
     boolean hasCalled() {
         return callsMade > callsAnswered;
+    }
+
+    /// Whether a signal may have come since it made its call.
+    boolean mayBeSignalled() {
+        return signalsBeforeCall != process.signalsSent;
     }
 
     long callsMade() {
