@@ -19,9 +19,9 @@ final class KernelFiles {
             Pattern.compile(
                     "/proc/(vmstat|diskstats|interrupts|softirqs|schedstat|zoneinfo|slabinfo|buddyinfo|timer_list|partitions|swaps|modules|cmdline)");
 
-    /// Devices that keep nothing, terminals that a program makes, and the settings of its own processes.
+    /// Devices that keep nothing, and the settings of its own processes.
     private static final Pattern WRITABLE =
-            Pattern.compile("/dev/(null|zero|full|u?random|ptmx|pts/.+)|/proc/\\d+/.+");
+            Pattern.compile("/dev/(null|zero|full|u?random)|/proc/\\d+/.+");
 
     /// A process, perhaps one of its threads, and a name.
     private static final Pattern OF_PROCESS =

@@ -123,6 +123,10 @@ final class NameCalls {
         if (name.equals("/dev/tty")) {
             return LinuxError.NO_DEVICE; // Shells try it. A node has no terminal.
         }
+        if (name.equals("/dev/ptmx") || name.equals("/dev/pts/ptmx")) {
+            program.lacks("terminals"); // Whoever read one would wait in the real kernel.
+            return LinuxError.NOT_PERMITTED;
+        }
         if (FileView.isPipeOrDevice(process, name)) {
             program.lacks("pipes and devices of the real machine, such as " + name);
             return LinuxError.NOT_PERMITTED;

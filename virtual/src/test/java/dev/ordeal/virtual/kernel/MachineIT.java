@@ -77,6 +77,12 @@ final class MachineIT {
     }
 
     @Test
+    void aNewTerminalIsRefusedAndNamed() throws IOException, InterruptedException {
+        assertThat(run("cat /dev/ptmx 2> /dev/null || echo refused", 1))
+                .containsExactly("ordeal: virtual time has no terminals", "refused");
+    }
+
+    @Test
     void itsLinuxIsTheSameOnEachRealMachine() throws IOException, InterruptedException {
         assertThat(run("uname -snrm; cat /proc/version /proc/sys/kernel/osrelease", 1))
                 .containsExactly(
