@@ -72,11 +72,17 @@ public final class Hooks {
     /// Whether a class of the JDK is being initialized, or what a process has in its static fields, which its initializer may need.
     /// That happens once in a JVM, and no run may differ by it.
     private static boolean isInitializing() {
-        return STACK.walk(frames ->
-                frames.anyMatch(frame ->
-                        (frame.getMethodName().equals("<clinit>")
-                                        && frame.getDeclaringClass().getModule().isNamed())
-                                || frame.getDeclaringClass().equals(ProcessStatics.class)));
+        // Most threads are made elsewhere, and a walk takes longer than all else about a new one.
+        boolean mayBe =
+                !Thread.currentThread().isVirtual()
+                        || Jdk.isPinned()
+                        || Simulation.inside().node().statics.isInitializing();
+        return mayBe
+                && STACK.walk(frames ->
+                        frames.anyMatch(frame ->
+                                (frame.getMethodName().equals("<clinit>")
+                                                && frame.getDeclaringClass().getModule().isNamed())
+                                        || frame.getDeclaringClass().equals(ProcessStatics.class)));
     }
 
     /// Thread identifiers, which ThreadLocalRandom mixes into its numbers.

@@ -54,6 +54,9 @@ final class Jdk {
             method(VIRTUAL, "takeVirtualThreadListToUnblock");
     private static final MethodHandle UNBLOCK = method(VIRTUAL, "unblock");
     private static final MethodHandle STACK = method(CONTENT, "getStackTrace");
+    private static final MethodHandle SCOPE = method(VIRTUAL, "continuationScope");
+    private static final MethodHandle IS_PINNED =
+            method(CONTENT, "isPinned", type("jdk.internal.vm.ContinuationScope"));
     private static final VarHandle STATE = field(VIRTUAL, "state");
     private static final VarHandle IS_TO_UNBLOCK = field(VIRTUAL, "onWaitingList");
     private static final VarHandle NEXT = field(VIRTUAL, "next");
@@ -197,6 +200,11 @@ final class Jdk {
     static boolean isAtMonitor(Thread virtual) {
         int state = (int) STATE.getVolatile(virtual);
         return state == BLOCKED || state == WAIT || state == TIMED_WAIT;
+    }
+
+    /// Whether the running virtual thread has a native frame on its stack, as below each initializer of a class.
+    static boolean isPinned() {
+        return done(() -> (boolean) IS_PINNED.invoke(SCOPE.invoke()));
     }
 
     static boolean isOver(Thread virtual) {

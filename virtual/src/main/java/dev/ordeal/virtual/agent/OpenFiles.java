@@ -36,6 +36,7 @@ final class OpenFiles {
     /// Whether the file that the program opened last was to sync each write. Not all channels are told so.
     boolean lastOpenedToSync;
 
+    private int filesOpened;
     private final List<Channel> locked = new ArrayList<>();
 
     OpenFiles(Disk disk) {
@@ -67,6 +68,8 @@ final class OpenFiles {
 
     /// A file that can be written has this descriptor.
     void opened(FileDescriptor descriptor, DiskFile file, boolean syncs) {
+        // With one hash code for all, each closed file would slow down each write.
+        ObjectHashes.give(descriptor, ++filesOpened);
         open.put(descriptor, file);
         if (syncs) {
             syncing.add(descriptor);

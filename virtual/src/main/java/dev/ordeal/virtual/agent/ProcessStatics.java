@@ -92,6 +92,7 @@ public final class ProcessStatics {
     }
 
     private final Map<String, Object> values = new HashMap<>();
+    private int initializing;
 
     /// Reads a field.
     ///
@@ -104,14 +105,27 @@ public final class ProcessStatics {
         VirtualNode node = simulation.node();
         Map<String, Object> values = node.statics.values;
         if (!values.containsKey(field)) {
-            Object first =
-                    ofJvm instanceof Properties properties
-                            ? node.surroundings.properties(properties)
-                            : FIRST.get(field).apply(ofJvm);
+            Object first = node.statics.firstValue(node, ofJvm, field);
             values.putIfAbsent(
                     field, first); // The first logger needs the manager, which asks for it.
         }
         return values.get(field);
+    }
+
+    private Object firstValue(VirtualNode node, Object ofJvm, String field) {
+        initializing++;
+        try {
+            return ofJvm instanceof Properties properties
+                    ? node.surroundings.properties(properties)
+                    : FIRST.get(field).apply(ofJvm);
+        } finally {
+            initializing--;
+        }
+    }
+
+    /// Whether a thread of the process makes the first value of a field.
+    boolean isInitializing() {
+        return initializing > 0;
     }
 
     /// Writes a field.
