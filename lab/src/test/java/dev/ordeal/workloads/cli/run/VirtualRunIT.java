@@ -75,6 +75,30 @@ final class VirtualRunIT {
         assertThat(history()).isEqualTo(first);
     }
 
+    /// The client makes code that reads the processor's counter, and says that it has read this number.
+    @Test
+    void violationThatDoesNotRepeatIsUndecided() throws IOException {
+        assertThat(ordeal("init", "--example", folder.resolve("store").toString())).isZero();
+        Files.writeString(
+                folder.resolve("store/client.py"),
+                """
+                import ctypes, json, mmap, sys
+                code = mmap.mmap(-1, 4096, prot=7)
+                code.write(bytes.fromhex("0f31c3"))
+                counter = ctypes.CFUNCTYPE(ctypes.c_uint)(ctypes.addressof(ctypes.c_char.from_buffer(code)))
+                for line in sys.stdin:
+                    asked = json.loads(line)
+                    seen = {"value": f"at {counter()}"} if asked["f"] == "read" else {}
+                    print(json.dumps({"id": asked["id"], "type": "ok", **seen}), flush=True)
+                """);
+
+        int exitCode = run("--nodes", "1", "--time", "1s", "--seed", "1");
+
+        assertThat(exitCode).as("%s%s", out, err).isEqualTo(2);
+        assertThat(out.toString()).contains("the same seed gave another run");
+        assertThat(folder.resolve("results/latest/unrepeated.jsonl")).isNotEmptyFile();
+    }
+
     /// As with processes of one machine, which the description was written for.
     @Test
     void nodesThatAreToldOnlyPortsFindEachOther() throws IOException {
