@@ -150,6 +150,11 @@ final class Handover {
 
     /// Lets a thread look once more whether it can leave its loop.
     void looksAgain(LinuxThread thread, Spin spin) {
+        if (thread.isToBePreempted) {
+            thread.isToBePreempted = false;
+            long unused =
+                    Linux.call(SystemCall.TGKILL, thread.process.id, thread.id, SignalState.URGENT);
+        }
         if (spin.goesRound(thread)) {
             thread.looksAgainIn(spin.pauseNanos());
             return;

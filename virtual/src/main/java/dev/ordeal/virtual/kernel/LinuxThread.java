@@ -61,6 +61,9 @@ final class LinuxThread extends Strand {
     /// While it waits for another thread without a call.
     @Nullable Spin spin;
 
+    /// Whether Go has sent it a signal that it has not got yet.
+    boolean isToBePreempted;
+
     /// The virtual time that it has worked.
     long busyNanos;
 

@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Signals. The kernel keeps them and calls their handlers; what is decided here is when. [Interruption] ends the calls that wait.
 final class SignalCalls {
@@ -21,10 +22,10 @@ final class SignalCalls {
         }
         return switch (thread.call) {
             case SystemCall.KILL -> kill(thread, (int) a[0], (int) a[1]);
-            case SystemCall.TGKILL -> {
-                // Go interrupts its own threads with it, which take turns anyway.
-                yield a[2] == SignalState.URGENT ? 0 : Calls.BY_KERNEL;
-            }
+            case SystemCall.TGKILL ->
+                    a[2] == SignalState.URGENT
+                            ? preempts(thread.process.thread((int) a[1]))
+                            : Calls.BY_KERNEL;
             case SystemCall.TKILL, SystemCall.RT_SIGQUEUEINFO, SystemCall.RT_TGSIGQUEUEINFO ->
                     Calls.BY_KERNEL;
             case SystemCall.PAUSE -> Calls.WAITS;
@@ -50,6 +51,15 @@ final class SignalCalls {
             }
             default -> descriptor(thread);
         };
+    }
+
+    /// Go interrupts its own threads with a signal. They take turns anyway, so it is kept until one [spins][Spin].
+    private static long preempts(@Nullable LinuxThread receiver) {
+        if (receiver == null) {
+            return Calls.BY_KERNEL;
+        }
+        receiver.isToBePreempted = true;
+        return 0;
     }
 
     private long descriptor(LinuxThread thread) {

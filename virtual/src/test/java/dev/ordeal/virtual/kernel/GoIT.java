@@ -41,6 +41,15 @@ final class GoIT {
         assertThat(longestMillis).containsAnyOf("1", "2");
     }
 
+    @Test
+    void aGoroutineThatSpinsLetsOthersGoOn() throws Exception {
+        Path program = built("spinning");
+        Run run = run(program, 1);
+
+        assertThat(run.printed).containsExactly("done");
+        assertThat(run(program, 1)).isEqualTo(run);
+    }
+
     private Path built(String name) throws InterruptedException {
         Path program = folder.resolve(name);
         String source = "src/test/go/" + name + ".go";
