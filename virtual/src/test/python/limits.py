@@ -26,6 +26,12 @@ reading, writing = os.pipe()
 print("directions", [fcntl.fcntl(end, fcntl.F_GETFL) & os.O_ACCMODE for end in (reading, writing)])
 print("nothing", os.read(reading, 0))
 
+# A number is watched anew, while what it meant before is still open elsewhere.
+number = os.dup(reading)
+poll.register(number)
+os.dup2(writing, number)
+print("anew", outcome(lambda: poll.register(number)))
+
 # A pipe is ready only when a whole page has room.
 os.set_blocking(writing, False)
 while outcome(lambda: os.write(writing, bytes(4096))) != "EAGAIN":

@@ -41,7 +41,10 @@ final class EventPoll extends Description {
         }
     }
 
-    private final SequencedMap<Integer, Interest> interests = new LinkedHashMap<>();
+    /// An interest outlives its descriptor while another process has a copy, and the number may mean something else by then.
+    private record Key(int descriptor, Description in) {}
+
+    private final SequencedMap<Key, Interest> interests = new LinkedHashMap<>();
 
     /// Adds, changes or removes an interest.
     ///
@@ -51,12 +54,13 @@ final class EventPoll extends Description {
         if (in == null) {
             return LinuxError.NOT_PERMITTED; // A regular file, which is always ready.
         }
-        Interest interest = interests.get(descriptor);
+        Key key = new Key(descriptor, in);
+        Interest interest = interests.get(key);
         if (operation == DELETE) {
             if (interest == null) {
                 return LinuxError.NO_ENTRY;
             }
-            interests.remove(descriptor);
+            interests.remove(key);
             interest.in.notWatchedBy(this);
             return 0;
         }
@@ -65,7 +69,7 @@ final class EventPoll extends Description {
                 return LinuxError.EXISTS;
             }
             interest = new Interest(in);
-            interests.put(descriptor, interest);
+            interests.put(key, interest);
             in.watchedBy(this);
         } else if (interest == null) {
             return LinuxError.NO_ENTRY;
@@ -111,7 +115,7 @@ final class EventPoll extends Description {
     /// Those that found no room come first next time. Otherwise busy descriptors would keep them out for ever.
     private void putLast(int count) {
         for (int i = 0; i < count; i++) {
-            Map.Entry<Integer, Interest> first = interests.firstEntry();
+            Map.Entry<Key, Interest> first = interests.firstEntry();
             interests.putLast(first.getKey(), first.getValue());
         }
     }
