@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /// Waiting at an address in memory until another thread wakes whoever waits there. The locks of all languages are made of it.
@@ -29,7 +30,15 @@ final class Futexes {
     /// The same place in the memory of all processes that share it.
     private record Place(String space, long address) {}
 
-    private record Waiter(LinuxThread thread, long call, int bits) {}
+    private record Waiter(LinuxThread thread, long call, int bits) {
+        boolean isAtAbandonedLock() {
+            int expected = (int) thread.arguments[2];
+            return thread.callsMade() == call
+                    && !thread.isOver()
+                    && (expected & (HAS_WAITERS | OWNER_DIED)) == HAS_WAITERS
+                    && thread.memory().i32(thread.arguments[0]) == (HAS_WAITERS | OWNER_DIED);
+        }
+    }
 
     /// In the order of waiting: a place has the number of a real inode in it.
     private final Map<Place, ArrayDeque<Waiter>> waiting = new LinkedHashMap<>();
@@ -169,9 +178,21 @@ final class Futexes {
         unused = wake(place(by, address, true), Integer.MAX_VALUE, ALL);
     }
 
+    /// After a thread has ended: the kernel has marked the robust locks that it had.
+    void wakeAtAbandonedLocks() {
+        for (ArrayDeque<Waiter> queue : waiting.values()) {
+            for (Waiter each : List.copyOf(queue)) {
+                if (each.isAtAbandonedLock()) {
+                    queue.remove(each);
+                    each.thread.wakeForGood();
+                }
+            }
+        }
+    }
+
     /// After a process has ended: it may have held locks in memory that others share. Whoever wakes looks again.
     void wakeEverybody() {
-        for (ArrayDeque<Waiter> queue : java.util.List.copyOf(waiting.values())) {
+        for (ArrayDeque<Waiter> queue : List.copyOf(waiting.values())) {
             queue.forEach(each -> each.thread.wakeForGood());
         }
         waiting.clear();

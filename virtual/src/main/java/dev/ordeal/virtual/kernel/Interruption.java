@@ -22,6 +22,11 @@ final class Interruption {
         long admitted = ~(state.blocked() | masked);
         if ((state.own() & admitted) != 0 || isChosen(thread, state.shared() & admitted)) {
             TimeLeft.tell(thread);
+            if (thread.process.threadsBegun > 1) {
+                // The kernel may have chosen another thread. A stop makes this one look for
+                // signals.
+                thread.holdAfterAnswer(() -> {});
+            }
             return thread.transferred > 0 ? thread.transferred : restart(thread);
         }
         if (mask == null || (state.pending() & state.blocked() & ~masked) == 0) {
@@ -49,7 +54,7 @@ final class Interruption {
         };
     }
 
-    /// Whether the kernel has woken this thread for a signal of its process. It prefers the first thread, and for the end of a child the one
+    /// Whether this thread is to take a signal of its process. Linux prefers the first thread, and for the end of a child the one
     /// that started it; if that one blocks the signal, it takes the next that does not.
     private static boolean isChosen(LinuxThread thread, long signals) {
         LinuxProcess process = thread.process;

@@ -39,6 +39,9 @@ final class LinuxProcess {
     /// The thread of its parent that waits until it starts another program, or ends (`vfork`).
     @Nullable LinuxThread borrowedFrom;
 
+    /// Its first thread, if that has asked to end before the others.
+    @Nullable LinuxThread retired;
+
     /// The thread that started its last child.
     @Nullable LinuxThread lastMaker;
 
@@ -220,6 +223,7 @@ final class LinuxProcess {
         timers.forEach(Alarm::close);
         timers.clear();
         space = newSpace;
+        retired = null;
         batch = null;
         monitor = new GoMonitor(this);
         closeMemory();

@@ -163,7 +163,7 @@ final class LinuxThread extends Strand {
 
     /// It may look again whether it can go on.
     void wake() {
-        if (waited) {
+        if (waited && hasCalled()) {
             ready();
         }
     }

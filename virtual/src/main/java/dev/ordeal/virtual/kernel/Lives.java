@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Begins and ends the threads and processes of a program. The kernel does that within the turn of whoever caused it, so that it always
 /// comes at the same moment.
@@ -75,7 +76,7 @@ final class Lives {
         }
         LinuxThread parent = process.borrowedFrom;
         process.borrowedFrom = null;
-        handover.awaitTurn(parent);
+        givesBack(parent);
         LinuxThread first = processes.executes(thread);
         Preparation.of(process, program.random);
         LoadedProgram.equip(process, program.equipment);
@@ -113,30 +114,67 @@ final class Lives {
 
     void exits(LinuxThread thread) {
         LinuxProcess process = thread.process;
-        handover.answer(thread, Calls.BY_KERNEL);
         if (process.threads.size() == 1) {
-            ended(process);
+            exitsProcess(thread);
             return;
         }
-        processes.remove(thread);
-        for (Waiting waiting = new Waiting(); !hasEnded(thread); ) {
-            waiting.pause(thread.id, "end");
+        if (thread.id == process.id) {
+            retire(thread);
+        } else {
+            handover.answer(thread, Calls.BY_KERNEL);
+            awaitGone("/proc/" + process.id + "/task/" + thread.id, thread.id);
         }
+        processes.remove(thread);
         if (thread.clearedAtEnd != 0) {
             futexes.wakeAll(thread, thread.clearedAtEnd);
         }
+        futexes.wakeAtAbandonedLocks();
+        if (process.lastMaker == thread) {
+            // They may have asked for a signal at this moment.
+            processes.children(process).forEach(program.signals::sent);
+        }
     }
 
-    /// The first thread stays in `/proc` as long as its process.
-    private static boolean hasEnded(LinuxThread thread) {
-        int process = thread.process.id;
-        return (thread.id == process && thread.realState() == 'Z')
-                || !Linux.exists("/proc/" + process + "/task/" + thread.id);
+    /// The memory and the files of a process are reached by its first thread. So that one only seems to end before the others.
+    private static void retire(LinuxThread first) {
+        first.process.retired = first;
+        if (first.clearedAtEnd != 0) {
+            first.memory().putInt(first.clearedAtEnd, 0);
+        }
     }
 
+    private static void awaitGone(String folder, int thread) {
+        for (Waiting waiting = new Waiting(); Linux.exists(folder); ) {
+            waiting.pause(thread, "end");
+        }
+    }
+
+    /// A parent that has lent its memory is held meanwhile. It would go on a moment before the kernel tells it of the end.
+    void exitsProcess(LinuxThread thread) {
+        LinuxProcess process = thread.process;
+        LinuxThread lender = process.borrowedFrom;
+        if (lender != null && !lender.isOver() && Tracer.seize(lender.id)) {
+            Tracer.interrupt(lender.id);
+            lender.isHeld = true;
+        }
+        handover.answer(thread, Calls.BY_KERNEL);
+        if (process.retired != null && thread.call == SystemCall.EXIT) {
+            filter.answer(process.retired, Calls.BY_KERNEL);
+        }
+        ended(process);
+    }
+
+    /// Whether the kernel has begun to end a process. It marks each thread at once; the mark goes after the thread has left its call.
     boolean isDying(LinuxProcess process) {
-        return process.hasEnded(0)
-                || process.threads.values().stream().anyMatch(each -> !filter.awaitsAnswer(each));
+        LinuxThread calling =
+                process.threads.values().stream()
+                        .filter(LinuxThread::hasCalled)
+                        .findFirst()
+                        .orElse(null);
+        SignalState state = SignalState.of(process.id, calling == null ? process.id : calling.id);
+        return (state.pending() & SignalState.bit(SignalState.KILL)) != 0
+                || (calling != null && !filter.awaitsAnswer(calling))
+                || process.hasEnded(0);
     }
 
     /// A process cannot go on: waits for its end, and tells its parent.
@@ -152,19 +190,19 @@ final class Lives {
         process.borrowedFrom = null;
         List<LinuxProcess> orphans = processes.children(process);
         processes.ended(process);
-        handover.awaitTurn(borrowedFrom);
         if (processes.alive().isEmpty()) {
             program.over();
             return;
         }
         futexes.wakeEverybody();
         tellsParent(process);
+        givesBack(borrowedFrom);
         for (LinuxProcess each : orphans) {
             processes.adopted(each);
             if (each.over) {
                 tellsParent(each);
             } else {
-                program.signals.sent(each, 0); // It may have asked for a signal at this moment.
+                program.signals.sent(each); // It may have asked for a signal at this moment.
             }
         }
     }
@@ -172,9 +210,21 @@ final class Lives {
     /// The launcher takes note of the end of an orphan, in real time. Until then a script that waits for a daemon would still find it.
     private void tellsParent(LinuxProcess ended) {
         program.signals.tellsParent(ended);
-        Waiting waiting = new Waiting();
-        while (ended.parent == null && Linux.exists("/proc/" + ended.id)) {
-            waiting.pause(ended.id, "go");
+        if (ended.parent == null) {
+            awaitGone("/proc/" + ended.id, ended.id);
         }
+    }
+
+    /// A thread that has lent its memory to a child goes on.
+    private void givesBack(@Nullable LinuxThread lender) {
+        if (lender == null || lender.isOver()) {
+            return;
+        }
+        if (lender.isHeld) {
+            lender.isHeld = false;
+            Tracer.awaitStop(lender.id);
+            Tracer.letGoWithSignal(lender.id);
+        }
+        handover.awaitTurn(lender);
     }
 }

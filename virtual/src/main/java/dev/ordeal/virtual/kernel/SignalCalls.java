@@ -17,17 +17,10 @@ final class SignalCalls {
 
     long answer(LinuxThread thread) {
         long[] a = thread.arguments;
-        if (wouldStop(thread)) {
-            return LinuxError.NOT_PERMITTED;
+        if (isSending(thread.call)) {
+            return sends(thread);
         }
         return switch (thread.call) {
-            case SystemCall.KILL -> kill(thread, (int) a[0], (int) a[1]);
-            case SystemCall.TGKILL ->
-                    a[2] == SignalState.URGENT
-                            ? preempts(thread.process.thread((int) a[1]))
-                            : Calls.BY_KERNEL;
-            case SystemCall.TKILL, SystemCall.RT_SIGQUEUEINFO, SystemCall.RT_TGSIGQUEUEINFO ->
-                    Calls.BY_KERNEL;
             case SystemCall.PAUSE -> Calls.WAITS;
             case SystemCall.RT_SIGSUSPEND -> {
                 if (thread.suspendedBy != null) {
@@ -53,15 +46,6 @@ final class SignalCalls {
         };
     }
 
-    /// Go interrupts its own threads with a signal. They take turns anyway, so it is kept until one [spins][Spin].
-    private static long preempts(@Nullable LinuxThread receiver) {
-        if (receiver == null) {
-            return Calls.BY_KERNEL;
-        }
-        receiver.isToBePreempted = true;
-        return 0;
-    }
-
     private long descriptor(LinuxThread thread) {
         long[] a = thread.arguments;
         long wanted = thread.memory().i64(a[1]);
@@ -83,20 +67,42 @@ final class SignalCalls {
 
     // Sending
 
-    /// Whether a call sends a signal that stops a process. Its next call would never come, and the whole run would wait for it.
-    private boolean wouldStop(LinuxThread by) {
+    static boolean isSending(int call) {
+        return call == SystemCall.KILL
+                || call == SystemCall.TKILL
+                || call == SystemCall.RT_SIGQUEUEINFO
+                || namesProcessAndThread(call);
+    }
+
+    private static boolean namesProcessAndThread(int call) {
+        return call == SystemCall.TGKILL || call == SystemCall.RT_TGSIGQUEUEINFO;
+    }
+
+    private long sends(LinuxThread by) {
         long[] a = by.arguments;
-        int signal =
-                switch (by.call) {
-                    case SystemCall.KILL, SystemCall.TKILL, SystemCall.RT_SIGQUEUEINFO ->
-                            (int) a[1];
-                    case SystemCall.TGKILL, SystemCall.RT_TGSIGQUEUEINFO -> (int) a[2];
-                    default -> 0;
-                };
+        int signal = (int) a[namesProcessAndThread(by.call) ? 2 : 1];
+        if (by.call == SystemCall.TGKILL && signal == SignalState.URGENT) {
+            return preempts(by.process.thread((int) a[1]));
+        }
+        return wouldStop(by, (int) a[0], signal)
+                ? LinuxError.NOT_PERMITTED
+                : kill(by, (int) a[0], signal);
+    }
+
+    /// Go interrupts its own threads with a signal. They take turns anyway, so it is kept until one [spins][Spin].
+    private static long preempts(@Nullable LinuxThread receiver) {
+        if (receiver == null) {
+            return Calls.BY_KERNEL;
+        }
+        receiver.isToBePreempted = true;
+        return 0;
+    }
+
+    /// The next call of a stopped process would never come, and the whole run would wait for it.
+    private boolean wouldStop(LinuxThread by, int to, int signal) {
         return SignalState.canStop(signal)
                 && program.processes().alive().stream()
-                        .anyMatch(each ->
-                                isMeant(by.process, each, (int) a[0]) && isRefused(each, signal));
+                        .anyMatch(each -> isMeant(by.process, each, to) && isRefused(each, signal));
     }
 
     private boolean isRefused(LinuxProcess to, int signal) {
@@ -142,16 +148,8 @@ final class SignalCalls {
     }
 
     void send(LinuxProcess to, int signal) {
-        if (to.over) {
-            return;
-        }
-        boolean fatal = isFatal(to, signal);
-        if (Linux.call(SystemCall.KILL, to.id, signal, 0) >= 0) {
-            if (fatal) {
-                program.lives().ended(to);
-            } else {
-                sent(to, signal);
-            }
+        if (!to.over && Linux.call(SystemCall.KILL, to.id, signal, 0) >= 0) {
+            sent(to);
         }
     }
 
@@ -170,21 +168,34 @@ final class SignalCalls {
                         ? Linux.call(SystemCall.RT_SIGQUEUEINFO, to.id, signal, from)
                         : Linux.call(
                                 SystemCall.RT_TGSIGQUEUEINFO, to.id, receiver.id, signal, from);
-        sent(to, signal);
+        sent(to);
     }
 
     /// After a signal was sent: the process ends, or its threads see to it.
-    void sent(LinuxProcess to, int signal) {
+    void sent(LinuxProcess to) {
         if (to.over) {
-            return;
-        }
-        if (signal == SignalState.CHILD && !hears(to)) {
             return;
         }
         if (program.lives().isDying(to)) {
             program.lives().ended(to);
-            return;
+        } else {
+            wake(to);
         }
+    }
+
+    /// The kernel has sent a signal for a process, to whomever. Those that it ends have ended before.
+    void sentBy(LinuxProcess sender) {
+        for (LinuxProcess each : program.processes().alive()) {
+            if (each != sender) {
+                wake(each);
+            }
+        }
+        if (!sender.over) {
+            wake(sender);
+        }
+    }
+
+    private static void wake(LinuxProcess to) {
         to.signalsSent++;
         List.copyOf(to.threads.values()).forEach(LinuxThread::wake);
         for (Description each : to.descriptors.all()) {
@@ -198,7 +209,9 @@ final class SignalCalls {
         LinuxProcess parent = ended.parent;
         if (parent != null && !parent.over) {
             parent.threads.values().forEach(LinuxThread::wake);
-            sent(parent, SignalState.CHILD);
+            if (hears(parent)) {
+                wake(parent);
+            }
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.ordeal.virtual.kernel;
 
-import java.util.List;
-
 /// Lets one thread of a program run at a time, for some system calls.
 final class Turns {
     /// An answer for the kernel to let a write fail without a signal.
@@ -17,7 +15,6 @@ final class Turns {
     private static final int CALLS_BETWEEN_LOOKS = 5_000;
 
     private final LinuxProgram program;
-    private final Processes processes;
     private final Handover handover;
     private final Lives lives;
     private final Calls calls;
@@ -28,7 +25,6 @@ final class Turns {
         this.program = program;
         this.handover = handover;
         this.lives = lives;
-        processes = program.processes();
         calls = new Calls(program, futexes, program.files);
     }
 
@@ -100,8 +96,7 @@ final class Turns {
                     return lives.executes(thread);
                 }
                 case SystemCall.EXIT_GROUP -> {
-                    handover.answer(thread, answer);
-                    lives.ended(thread.process);
+                    lives.exitsProcess(thread);
                     return false;
                 }
                 case SystemCall.EXIT -> {
@@ -116,33 +111,21 @@ final class Turns {
         }
         handover.answer(
                 thread, answer == BROKEN_PIPE_WITHOUT_SIGNAL ? LinuxError.BROKEN_PIPE : answer);
-        if (!handover.awaitCall(thread)) {
-            return false;
-        }
-        if (answer == Calls.BY_KERNEL) {
+        boolean hasCalled = handover.awaitCall(thread);
+        if (answer == Calls.BY_KERNEL && !thread.isOver()) {
             thread.carriedOut();
             carriedOut(thread.process, call);
         }
-        return true;
+        if (answer == Calls.BY_KERNEL && SignalCalls.isSending(call)) {
+            program.signals.sentBy(thread.process);
+        }
+        return hasCalled;
     }
 
     /// The kernel has carried out a call that others notice.
     private void carriedOut(LinuxProcess process, int call) {
         program.files.carriedOut();
         switch (call) {
-            case SystemCall.KILL,
-                    SystemCall.TKILL,
-                    SystemCall.TGKILL,
-                    SystemCall.RT_SIGQUEUEINFO,
-                    SystemCall.RT_TGSIGQUEUEINFO -> {
-                for (LinuxProcess each : processes.alive()) {
-                    if (each != process) {
-                        program.signals.sent(each, 0);
-                    }
-                }
-                process.signalsSent++;
-                List.copyOf(process.threads.values()).forEach(LinuxThread::wake);
-            }
             case SystemCall.MMAP -> Preparation.stopCounters(process);
             case SystemCall.UNSHARE, SystemCall.SETNS -> process.entersNamespace();
             default -> {}

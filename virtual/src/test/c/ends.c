@@ -1,0 +1,146 @@
+// Ways in which threads and processes end, or are interrupted. The argument names one.
+#define _GNU_SOURCE
+#include <errno.h>
+#include <pthread.h>
+#include <semaphore.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+static sem_t event;
+static pthread_t first_thread;
+static pthread_mutex_t lock;
+
+static void post(int signal) { sem_post(&event); }
+
+static void await_event(void) {
+  while (sem_wait(&event) != 0) {}
+}
+
+static void print_end(void) {
+  int status;
+  wait(&status);
+  printf("signal %d, code %d\n", WTERMSIG(status), WEXITSTATUS(status));
+}
+
+static void start(void *(*work)(void *)) {
+  pthread_t thread;
+  pthread_create(&thread, 0, work, 0);
+}
+
+static int waiting_child(void) {
+  int child = fork();
+  while (child == 0) pause();
+  return child;
+}
+
+static void core_signal(void) {
+  setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
+  kill(waiting_child(), SIGABRT);
+  print_end();
+}
+
+static void queued_signal(void) {
+  sigqueue(waiting_child(), SIGTERM, (union sigval){0});
+  print_end();
+}
+
+static void timer(void) {
+  if (fork() == 0) {
+    timer_t made;
+    timer_create(CLOCK_MONOTONIC, 0, &made);
+    timer_settime(made, 0, &(struct itimerspec){.it_value.tv_nsec = 1000000}, 0);
+    pause();
+  }
+  print_end();
+}
+
+static void with_parent(void) {
+  int alive[2], asked[2];
+  char byte = 0;
+  pipe(alive);
+  pipe(asked);
+  if (fork() == 0) {
+    if (fork() == 0) {
+      prctl(PR_SET_PDEATHSIG, SIGKILL);
+      write(asked[1], &byte, 1);
+      pause();
+    }
+    _exit(read(asked[0], &byte, 1));
+  }
+  close(alive[1]);
+  printf("read %zd\n", read(alive[0], &byte, 1));
+}
+
+static void borrowed_memory(void) {
+  signal(SIGCHLD, post);
+  if (vfork() == 0) _exit(3);
+  await_event();
+  print_end();
+}
+
+static void *joins_first(void *unused) {
+  printf("joined %d\n", pthread_join(first_thread, 0));
+  return 0;
+}
+
+static void first_thread_first(void) {
+  first_thread = pthread_self();
+  start(joins_first);
+  pthread_exit(0);
+}
+
+static void *ends_with_lock(void *unused) {
+  pthread_mutex_lock(&lock);
+  sem_post(&event);
+  usleep(5000);
+  return 0;
+}
+
+static void robust_lock(void) {
+  pthread_mutexattr_t robust;
+  pthread_mutexattr_init(&robust);
+  pthread_mutexattr_setrobust(&robust, PTHREAD_MUTEX_ROBUST);
+  pthread_mutex_init(&lock, &robust);
+  start(ends_with_lock);
+  await_event();
+  puts(strerror(pthread_mutex_lock(&lock)));
+}
+
+static void *pauses(void *unused) {
+  while (pause() && errno == EINTR) {}
+  perror("pause");
+  exit(1);
+}
+
+static void any_thread(void) {
+  signal(SIGUSR1, post);
+  for (int i = 0; i < 3; i++) start(pauses);
+  sigset_t all;
+  sigfillset(&all);
+  sigprocmask(SIG_BLOCK, &all, 0);
+  for (int i = 0; i < 20; i++) {
+    kill(getpid(), SIGUSR1);
+    await_event();
+  }
+  puts("all handled");
+}
+
+int main(int count, char **arguments) {
+  sem_init(&event, 0, 0);
+#define WAY(name) if (strcmp(arguments[1], #name) == 0) name()
+  WAY(core_signal);
+  WAY(queued_signal);
+  WAY(timer);
+  WAY(with_parent);
+  WAY(borrowed_memory);
+  WAY(first_thread_first);
+  WAY(robust_lock);
+  WAY(any_thread);
+}
