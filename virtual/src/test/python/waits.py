@@ -61,6 +61,7 @@ print("disk", {(outcome(libc.write(file, b"x", 1)), outcome(libc.fsync(file))) f
 alarms(0.005)
 signal.siginterrupt(signal.SIGALRM, False)
 print("futex", outcome(libc.syscall(FUTEX, ctypes.byref(ctypes.c_int()), 0, 0, Pair(30, 0))))
+print("another signal", outcome(libc.sigtimedwait(Mask(1 << signal.SIGUSR1 - 1), None, Pair(30, 0))))
 one, other = socket.socketpair()
 one.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, struct.pack("ll", 30, 0))
 print("socket", outcome(libc.recv(one.fileno(), events, 1, 0)))

@@ -7,9 +7,8 @@ final class Interruption {
 
     /// The answer; [Calls#WAITS] if no signal ends the wait.
     static long of(LinuxThread thread) {
-        if (thread.signalsSeen == thread.process.signalsSent
-                || thread.call == SystemCall.RT_SIGTIMEDWAIT
-                || thread.waitsForDisk) {
+        if (thread.signalsSeen == thread.process.signalsSent || thread.waitsForDisk) {
+
             return Calls.WAITS;
         }
         SignalState state = SignalState.of(thread.process.id, thread.id);
@@ -41,6 +40,7 @@ final class Interruption {
     private static long restart(LinuxThread thread) {
         return switch (thread.call) {
             case SystemCall.PAUSE,
+                    SystemCall.RT_SIGTIMEDWAIT,
                     SystemCall.SELECT,
                     SystemCall.PSELECT6,
                     SystemCall.POLL,

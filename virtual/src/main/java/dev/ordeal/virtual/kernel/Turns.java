@@ -41,6 +41,9 @@ final class Turns {
             handover.looksAgain(thread, spin);
             return;
         }
+        if (!thread.hasCalled()) {
+            return; // It was woken in its last turn, and has lent its memory to a child since.
+        }
         yields = false;
         handover.turnBegins();
         for (int turn = program.random.nextInt(LONGEST_TURN); ; turn--) {
