@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Carries out a run of a [SimulatedJvm] again, in other JVMs, and compares.
 record RepeatedRun(
         Scenario scenario, Duration startTimeout, SimulatedJvm.Outcome first, boolean isInNewJvm) {
+    private static final String UNREPEATED = "unrepeated.jsonl";
+
     /// Why the same seed gave another run; empty if it gave the same one.
     Optional<String> difference(RunDirectory directory, List<String> options) {
         Path folder = directory.path().resolve("again");
@@ -54,10 +56,14 @@ record RepeatedRun(
         }
     }
 
+    static boolean isSetAside(RunDirectory directory) {
+        return Files.exists(directory.path().resolve(UNREPEATED));
+    }
+
     /// Leaves nothing to judge but the reason. The history stays beside it, for whoever looks for what decided.
     static void setAside(RunDirectory directory, String why) {
         try {
-            Files.move(directory.history(), directory.path().resolve("unrepeated.jsonl"));
+            Files.move(directory.history(), directory.path().resolve(UNREPEATED));
             Files.createFile(directory.history());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

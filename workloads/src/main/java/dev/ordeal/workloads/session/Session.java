@@ -342,7 +342,8 @@ public final class Session {
             inJvm = runIn(SimulatedJvm.start(options), run.scenario());
             RecordDigests.write(directory);
             JudgedRun again = confirmed(judge());
-            if (again.exitCode() == ExitCode.VIOLATED.number()) {
+            if (again.exitCode() == ExitCode.VIOLATED.number()
+                    || RepeatedRun.isSetAside(directory)) {
                 return again;
             }
         }

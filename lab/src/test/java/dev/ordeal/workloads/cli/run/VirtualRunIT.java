@@ -79,6 +79,8 @@ final class VirtualRunIT {
     @Test
     void violationThatDoesNotRepeatIsUndecided() throws IOException {
         assertThat(ordeal("init", "--example", folder.resolve("store").toString())).isZero();
+        // As in a search, the JVM has carried out another run before.
+        assertThat(run("--nodes", "1", "--time", "1s", "--seed", "1")).isZero();
         Files.writeString(
                 folder.resolve("store/client.py"),
                 """
