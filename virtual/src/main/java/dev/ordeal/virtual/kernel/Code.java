@@ -12,9 +12,7 @@ record Code(List<CounterReading> readings, List<Integer> masks, List<Detours.Pla
     /// All instructions of interest begin with it.
     private static final byte ESCAPE = 0x0f;
 
-    /// How far around an instruction it is looked.
-    private static final int BEFORE = 16;
-
+    /// How far behind an instruction it is looked.
     private static final int AFTER = 24;
 
     private static final Map<String, Code> KNOWN = new HashMap<>();
@@ -26,7 +24,7 @@ record Code(List<CounterReading> readings, List<Integer> masks, List<Detours.Pla
 
     static Code of(byte[] bytes) {
         Code code = new Code(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        for (int at = BEFORE; at < bytes.length - AFTER; at++) {
+        for (int at = 0; at < bytes.length - AFTER; at++) {
             if (bytes[at] == ESCAPE) {
                 switch (bytes[at + 1]) {
                     case 0x31, 0x01 -> CounterReading.at(bytes, at).ifPresent(code.readings::add);

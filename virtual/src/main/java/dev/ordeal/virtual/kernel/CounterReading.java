@@ -19,7 +19,7 @@ record CounterReading(int at, int size, int upper) {
         for (int next = at + size; upper == 0 && next < at + 20; next++) {
             upper = starts(code, next, 0x48, 0xc1, 0xe2, 0x20) ? next : 0;
         }
-        return upper > 0 || starts(code, at - 3, 0x0f, 0xae, 0xe8)
+        return upper > 0 || (at >= 3 && starts(code, at - 3, 0x0f, 0xae, 0xe8))
                 ? Optional.of(new CounterReading(at, size, upper))
                 : Optional.empty();
     }

@@ -79,7 +79,8 @@ final class Detours {
         for (Known each : KNOWN) {
             byte[] known = each.code();
             int from = call - (each.before + each.moved).length() / 2;
-            if (Arrays.equals(code, from, from + known.length, known, 0, known.length)) {
+            if (from >= 0
+                    && Arrays.equals(code, from, from + known.length, known, 0, known.length)) {
                 return Optional.of(new Place(call, each.moved.length() / 2));
             }
         }

@@ -25,6 +25,6 @@ final class ProcessorChanceTest {
     }
 
     private static byte[] code(String digits) {
-        return HexFormat.of().parseHex("90".repeat(32) + digits.replace(" ", "") + "90".repeat(32));
+        return HexFormat.of().parseHex(digits.replace(" ", "") + "90".repeat(32));
     }
 }
