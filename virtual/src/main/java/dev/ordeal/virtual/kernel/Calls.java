@@ -25,7 +25,7 @@ final class Calls {
         polls = new PollCalls(program);
         sockets = new SocketCalls(program, descriptors);
         processes = new ProcessCalls(program);
-        signals = new SignalCalls(program);
+        signals = program.signals;
     }
 
     long answer(LinuxThread thread) {

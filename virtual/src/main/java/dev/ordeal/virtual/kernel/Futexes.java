@@ -31,10 +31,13 @@ final class Futexes {
     private record Place(String space, long address) {}
 
     private record Waiter(LinuxThread thread, long call, int bits) {
+        boolean isGone() {
+            return thread.callsMade() != call || thread.isOver();
+        }
+
         boolean isAtAbandonedLock() {
             int expected = (int) thread.arguments[2];
-            return thread.callsMade() == call
-                    && !thread.isOver()
+            return !isGone()
                     && (expected & (HAS_WAITERS | OWNER_DIED)) == HAS_WAITERS
                     && thread.memory().i32(thread.arguments[0]) == (HAS_WAITERS | OWNER_DIED);
         }
@@ -139,8 +142,7 @@ final class Futexes {
         Waiter next = null;
         while (queue != null && next == null && !queue.isEmpty()) {
             next = queue.remove();
-            boolean isGone = next.thread.callsMade() != next.call || next.thread.isOver();
-            next = isGone ? null : next;
+            next = next.isGone() ? null : next;
         }
         int waiters = queue == null || queue.isEmpty() ? 0 : HAS_WAITERS;
         thread.memory().putInt(at, next == null ? 0 : number(next.thread) | waiters);
@@ -158,7 +160,7 @@ final class Futexes {
         int woken = 0;
         for (var each = queue.iterator(); each.hasNext() && woken < most; ) {
             Waiter waiter = each.next();
-            if (waiter.thread.callsMade() != waiter.call || waiter.thread.isOver()) {
+            if (waiter.isGone()) {
                 each.remove(); // A signal has ended its wait.
             } else if ((waiter.bits & bits) != 0) {
                 each.remove();

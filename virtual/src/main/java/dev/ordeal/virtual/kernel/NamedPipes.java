@@ -7,9 +7,6 @@ import org.jspecify.annotations.Nullable;
 /// The pipes of a machine that have names in its folders. The kernel has the names, and nobody waits in it.
 final class NamedPipes {
     private static final int ACCESS = 0x3;
-    private static final int ONLY_READS = 0;
-    private static final int ONLY_WRITES = 1;
-    private static final int READ_AND_WRITE = 2;
 
     /// Whoever opens a pipe waits for the other side, which must see it meanwhile.
     private record Opening(PipeEnd end, long call) {}
@@ -39,11 +36,11 @@ final class NamedPipes {
         int access = (int) flags & ACCESS;
         boolean nonblocking = (flags & Open.NONBLOCKING) != 0;
         if (end == null) {
-            if (access == ONLY_WRITES && nonblocking && !pipe.hasReader()) {
+            if (access == Open.WRITES && nonblocking && !pipe.hasReader()) {
                 return LinuxError.NO_DEVICE;
             }
-            int real = Linux.open(path, READ_AND_WRITE | Open.NONBLOCKING);
-            end = new PipeEnd(pipe, access != ONLY_WRITES, access != ONLY_READS, real);
+            int real = Linux.open(path, Open.READS_AND_WRITES | Open.NONBLOCKING);
+            end = new PipeEnd(pipe, access != Open.WRITES, access != Open.READS, real);
             end.nonblocking = nonblocking;
         }
         if (end.isAlone() && !nonblocking) {
