@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.session;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
@@ -169,8 +170,28 @@ final class SimulatedJvm implements AutoCloseable {
 
     private static void move(Path run, RunDirectory directory) throws IOException {
         Folders.delete(directory.nodes());
+        nameLogsAsInRecord(run);
         Folders.move(run.resolve(InsideRun.HISTORY), directory.history());
         Folders.move(run.resolve(InsideRun.NODES), directory.nodes());
+    }
+
+    /// A failure in the history names the log of its node. The folder of the JVM must not stay in that name: a repetition has another
+    /// one, and would count as another run.
+    static void nameLogsAsInRecord(Path run) throws IOException {
+        Path history = run.resolve(InsideRun.HISTORY);
+        if (!Files.exists(history)) {
+            return;
+        }
+        // Byte by byte, because a history that was cut may end within a character.
+        String nodes = " (" + run.resolve(InsideRun.NODES);
+        String inJvm = new String(nodes.getBytes(UTF_8), ISO_8859_1);
+        try (Stream<String> lines = Files.lines(history, ISO_8859_1)) {
+            if (lines.noneMatch(line -> line.contains(inJvm))) {
+                return;
+            }
+        }
+        String text = Files.readString(history, ISO_8859_1);
+        Files.writeString(history, text.replace(inJvm, " (" + InsideRun.NODES), ISO_8859_1);
     }
 
     /// Ends the process in the middle of a run, and puts what it had recorded until then into the run's directory.
