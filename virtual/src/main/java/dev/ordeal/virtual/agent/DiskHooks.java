@@ -245,7 +245,7 @@ public final class DiskHooks {
     private static void cuts(FileDescriptor descriptor, long length) {
         DiskFile file = node().files.file(descriptor);
         if (file != null) {
-            tell(disk -> disk.changes(file, length, Long.MAX_VALUE));
+            tell(disk -> disk.resizes(file, length));
         }
     }
 

@@ -248,7 +248,7 @@ final class DiskCalls {
             } catch (IOException e) {
                 return error(disk);
             }
-            disk.changes(file.disk(), size, Long.MAX_VALUE);
+            disk.resizes(file.disk(), size);
             view.changed(file.inode(), program.time(0));
         }
         return Calls.BY_KERNEL;

@@ -154,6 +154,7 @@ public final class Disk {
         Map<Path, Long> sizes = new TreeMap<>();
         List<String> lost = new ArrayList<>();
         work(() -> {
+            names.writePart(nanos.getAsLong(), kept, random);
             for (DiskFile file : new LinkedHashSet<>(files.values())) {
                 file.ages();
                 if (Files.isRegularFile(file.path) && file.isDirty()) {
@@ -164,7 +165,7 @@ public final class Disk {
             }
             files.clear();
             emptyMemory();
-            int undone = names.undo(nanos.getAsLong(), kept, random);
+            int undone = names.undo(kept);
             // Without its name, nothing of a file is left.
             sizes.forEach((path, size) ->
                     lost.add(
@@ -240,7 +241,7 @@ public final class Disk {
             if (Files.isRegularFile(path)) {
                 DiskFile file = file(path);
                 if (truncates) {
-                    file.changes(0, Long.MAX_VALUE);
+                    resizes(file, 0);
                 }
             } else if (creates && !Files.exists(path)) {
                 files.remove(path);
@@ -290,7 +291,17 @@ public final class Disk {
         work(() -> file.changes(from, to));
     }
 
-    /// The same for a write that is a sync of its own bytes, as with `O_DSYNC`.
+    /// A file is about to be cut, or to grow by zeros.
+    public void resizes(DiskFile file, long length) {
+        work(() -> {
+            DiskFile.Cut cut = file.resizes(length);
+            if (cut != null) {
+                names.cuts(nanos.getAsLong(), cut);
+            }
+        });
+    }
+
+    /// Bytes are about to change by a write that is a sync of its own bytes, as with `O_DSYNC`.
     public void writesThrough(DiskFile file, long from, long to) {
         work(() -> {
             file.writesThrough(from, to);
@@ -349,8 +360,8 @@ public final class Disk {
             return;
         }
         work(() -> {
-            file.synced(from, to);
             syncedNames();
+            file.synced(from, to);
         });
     }
 

@@ -4,7 +4,9 @@ import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -30,6 +32,22 @@ public final class DiskFile {
 
     private record Range(long from, long to) {}
 
+    /// A part of the file that was safe is cut off. That reaches the disk as a change of a name does, by the [journal][Names].
+    final class Cut {
+        private final long length;
+
+        private Cut(long length) {
+            this.length = length;
+        }
+
+        /// Nothing is left to do if the whole file has become safe since.
+        void reachesDisk() throws IOException {
+            if (cuts.remove(this)) {
+                safeUpTo(length);
+            }
+        }
+    }
+
     private final LongSupplier nanos;
     private final SplittableRandom random;
 
@@ -42,8 +60,8 @@ public final class DiskFile {
     /// Blocks of the safe part that have changed since, as they were.
     private final SortedMap<Long, byte[]> before = new TreeMap<>();
 
-    /// The shortest length to which it was cut since.
-    private long cut = Long.MAX_VALUE;
+    /// Those that are not safe yet, each shorter than the one before.
+    private final Deque<Cut> cuts = new ArrayDeque<>(0);
 
     /// The length that it was given last, by a cut or in advance.
     private long sized;
@@ -77,7 +95,7 @@ public final class DiskFile {
     private void isSafe() {
         safe = path.toFile().length();
         before.clear();
-        cut = Long.MAX_VALUE;
+        cuts.clear();
         written = nanos.getAsLong() + random.nextLong(LEAST_NANOS, MOST_NANOS);
     }
 
@@ -99,17 +117,29 @@ public final class DiskFile {
         return !isElsewhere && (safe > 0 || writtenThrough != null || nanos.getAsLong() >= written);
     }
 
-    /// Told before bytes change. One that is cut changes up to [Long#MAX_VALUE].
+    /// Told before bytes change.
     void changes(long from, long to) throws IOException {
         if (nameless || isElsewhere) {
             return;
         }
         ages();
-        if (to == Long.MAX_VALUE) {
-            cut = Math.min(cut, from);
-            sized = from;
-        }
         remember(from, to);
+    }
+
+    /// Told before it gets another length.
+    ///
+    /// @return null unless that cuts off what a loss of power would leave
+    @Nullable Cut resizes(long length) throws IOException {
+        if (nameless || isElsewhere) {
+            return null;
+        }
+        changes(length, Long.MAX_VALUE);
+        sized = length;
+        if (length >= (cuts.isEmpty() ? safe : cuts.getLast().length)) {
+            return null;
+        }
+        cuts.add(new Cut(length));
+        return cuts.getLast();
     }
 
     /// Told before a write that is a sync of its own bytes, as with `O_DSYNC`.
@@ -194,16 +224,12 @@ public final class DiskFile {
                         : new Range(Math.min(from, mapped.from), Math.max(to, mapped.to));
     }
 
-    /// The program syncs a part. That makes a cut safe, too, and a length that was given in advance.
+    /// The program syncs a part, after the journal. That makes a length safe, too, that was given in advance.
     void synced(long from, long to) throws IOException {
         if (nameless || isElsewhere) {
             return;
         }
         settle();
-        if (cut < safe) {
-            safeUpTo(cut);
-        }
-        cut = Long.MAX_VALUE;
         long reach = Math.max(Math.max(to, sized), mapped == null ? 0 : mapped.to);
         safeUpTo(Math.max(safe, Math.min(reach, path.toFile().length())));
         before.subMap(from / BLOCK, Math.ceilDiv(to, BLOCK)).clear();
@@ -240,15 +266,8 @@ public final class DiskFile {
     ///
     /// @param kept how much of what is not safe reached the disk all the same, from 0 to 1
     void restore(File file, double kept) throws IOException {
-        double share = kept;
-        if (cut < safe) {
-            // Either it was cut, and has nothing of its old end, or it was not.
-            if (random.nextDouble() < kept) {
-                safe = cut;
-            } else {
-                share = 0;
-            }
-        }
+        double share =
+                cuts.isEmpty() ? kept : 0; // Nothing that followed a cut is there without it.
         try (RandomAccessFile writing = new RandomAccessFile(file, "rw")) {
             for (Map.Entry<Long, byte[]> block : before.entrySet()) {
                 long start = block.getKey() * BLOCK;

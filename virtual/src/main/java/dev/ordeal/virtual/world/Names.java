@@ -18,8 +18,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Created, deleted and renamed files whose names are not safe yet, the oldest first, as in the journal of ext4: whatever is synced makes all
-/// of them safe, and the journal is written every few seconds anyway. A loss of power undoes the newest ones.
+/// Files that were created, deleted, renamed or cut, as long as that is not safe, the oldest first, as in the journal of ext4: whatever is synced
+/// makes all of it safe, and the journal is written every few seconds anyway. A loss of power undoes the newest changes.
 ///
 /// A file that replaces another by a rename gets its bytes to the disk before its name (`auto_da_alloc`), so that either the old or the new
 /// file is there; other files may have their name and no bytes.
@@ -45,6 +45,8 @@ final class Names {
     private record Renamed(long nanos, Path from, Path to, @Nullable Kept gone) implements Change {}
 
     private record Exchanged(long nanos, Path one, Path other) implements Change {}
+
+    private record Shortened(long nanos, DiskFile.Cut cut) implements Change {}
 
     /// What has lost its name, and may get it back.
     private sealed interface Kept {}
@@ -73,8 +75,16 @@ final class Names {
         ages(change.nanos());
         changes.add(change);
         if (changes.size() > MOST) {
-            forget(changes.removeFirst());
+            writeOldest();
         }
+    }
+
+    private void writeOldest() throws IOException {
+        Change oldest = changes.removeFirst();
+        if (oldest instanceof Shortened shortened) {
+            shortened.cut.reachesDisk();
+        }
+        forget(oldest);
     }
 
     private static void forget(Change change) throws IOException {
@@ -86,7 +96,7 @@ final class Names {
     /// Notices that the journal has been written.
     private void ages(long now) throws IOException {
         while (!changes.isEmpty() && changes.getFirst().nanos() <= now - COMMIT_NANOS) {
-            forget(changes.removeFirst());
+            writeOldest();
         }
     }
 
@@ -117,6 +127,10 @@ final class Names {
         add(new Exchanged(now, one, other));
     }
 
+    void cuts(long now, DiskFile.Cut cut) throws IOException {
+        add(new Shortened(now, cut));
+    }
+
     private static @Nullable Kept kept(Path path, @Nullable DiskFile state) throws IOException {
         if (Files.isSymbolicLink(path)) {
             return new SymbolicLink(Files.readSymbolicLink(path));
@@ -131,29 +145,35 @@ final class Names {
     ///
     /// @return whether a name has become safe by it
     boolean synced() throws IOException {
-        boolean some = !changes.isEmpty();
-        for (Change change : changes) {
-            forget(change);
+        boolean hasNames = false;
+        while (!changes.isEmpty()) {
+            hasNames |= !(changes.getFirst() instanceof Shortened);
+            writeOldest();
         }
-        changes.clear();
-        return some;
+        return hasNames;
     }
 
-    /// Undoes the newest changes after a loss of power, and forgets the others.
+    /// The power fails while the journal is being written.
     ///
-    /// @param kept how much of what is not safe reached the disk all the same, from 0 to 1
-    /// @return how many were undone
-    int undo(long now, double kept, SplittableRandom random) throws IOException {
+    /// @param kept how much of what is not safe reaches the disk all the same, from 0 to 1
+    void writePart(long now, double kept, SplittableRandom random) throws IOException {
         ages(now);
-        int safe = (int) (changes.size() * kept + random.nextDouble());
+        for (int left = (int) (changes.size() * kept + random.nextDouble()); left > 0; left--) {
+            writeOldest();
+        }
+    }
+
+    /// Undoes the rest, after the files have got their bytes back.
+    ///
+    /// @return how many changes of names were undone
+    int undo(double kept) throws IOException {
         int undone = 0;
-        while (changes.size() > safe) {
+        while (!changes.isEmpty()) {
             Change newest = changes.removeLast();
             undo(newest, kept);
             forget(newest);
-            undone++;
+            undone += newest instanceof Shortened ? 0 : 1;
         }
-        synced();
         return undone;
     }
 
@@ -166,6 +186,7 @@ final class Names {
                 restore(renamed.to, renamed.gone, kept);
             }
             case Exchanged exchanged -> exchange(exchanged.one, exchanged.other);
+            case Shortened shortened -> {} // The file has its old end again.
         }
     }
 

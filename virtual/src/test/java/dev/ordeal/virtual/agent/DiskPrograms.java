@@ -96,16 +96,16 @@ public final class DiskPrograms extends InSimulation {
 
     public void bytesAtRandom() throws Exception {
         survives(folder -> {
+            try (RandomAccessFile file =
+                    new RandomAccessFile(folder.resolve("b").toFile(), "rwd")) {
+                file.writeBytes("at once");
+            }
             try (RandomAccessFile file = new RandomAccessFile(folder.resolve("a").toFile(), "rw")) {
                 file.write("0123456789".getBytes(StandardCharsets.UTF_8));
                 file.getFD().sync();
                 file.seek(3);
                 file.writeBytes("xxx");
                 file.setLength(5);
-            }
-            try (RandomAccessFile file =
-                    new RandomAccessFile(folder.resolve("b").toFile(), "rwd")) {
-                file.writeBytes("at once");
             }
         });
     }
@@ -135,6 +135,8 @@ public final class DiskPrograms extends InSimulation {
 
     public void bytesByChannel() throws Exception {
         survives(folder -> {
+            Files.writeString(folder.resolve("b"), "kept");
+            sync(folder.resolve("b"));
             Path a = folder.resolve("a");
             try (FileChannel channel =
                     FileChannel.open(a, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -144,8 +146,6 @@ public final class DiskPrograms extends InSimulation {
                 channel.write(bytes("more"));
                 channel.truncate(4);
             }
-            Files.writeString(folder.resolve("b"), "kept");
-            sync(folder.resolve("b"));
             Files.writeString(folder.resolve("b"), "replaced in place");
             try (FileChannel from = FileChannel.open(a);
                     FileChannel to =

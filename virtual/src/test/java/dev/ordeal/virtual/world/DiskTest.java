@@ -115,6 +115,61 @@ final class DiskTest {
         assertThat(left).containsExactly("", "N", "NE", "NEW", "NEW!", "old");
     }
 
+    private Path cut(String name) throws IOException {
+        Path log = folder.resolve(name);
+        append(log, "kept, cut off");
+        disk.synced(opened(log));
+        disk.resizes(opened(log), 4);
+        try (FileChannel channel = FileChannel.open(log, WRITE)) {
+            channel.truncate(4);
+        }
+        return log;
+    }
+
+    @Test
+    void whateverIsSyncedMakesAnEarlierCutSafe() throws IOException {
+        Path log = cut("log");
+        append(log, ", lost");
+        disk.synced(opened(folder.resolve("other")));
+        disk.losePower(0);
+        assertThat(log).hasContent("kept");
+    }
+
+    @Test
+    void aCutIsSafeAfterSeconds() throws IOException {
+        Path log = cut("log");
+        nanos += 5 * SECOND;
+        disk.losePower(0);
+        assertThat(log).hasContent("kept");
+    }
+
+    @Test
+    void aFileThatWasCutAndThenRenamedNeverHasTheNewNameAndTheOldEnd() throws IOException {
+        Set<String> left = new TreeSet<>();
+        for (int seed = 0; seed < 100; seed++) {
+            disk = new Disk(() -> nanos, seed);
+            Path open = cut("open" + seed);
+            Path closed = folder.resolve("closed" + seed);
+            disk.renames(open, closed);
+            Files.move(open, closed);
+            disk.losePower();
+            left.add(
+                    Files.exists(open)
+                            ? "open: " + Files.readString(open)
+                            : "closed: " + Files.readString(closed));
+        }
+        assertThat(left).containsExactly("closed: kept", "open: kept", "open: kept, cut off");
+    }
+
+    @Test
+    void aWriteThatSyncsItselfSurvivesAfterACut() throws IOException {
+        Path log = cut("log");
+        disk.writesThrough(opened(log), 4, 10);
+        Files.writeString(log, ", safe", APPEND);
+        disk.losePower(0);
+        assertThat(log).hasContent("kept, safe");
+    }
+
     @Test
     void theKernelWritesWhatHasWaitedForLong() throws IOException {
         Path log = folder.resolve("log");
