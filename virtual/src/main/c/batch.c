@@ -1,13 +1,11 @@
-// Answers calls of a program in its own process, from what the supervisor has offered, and lists them for the supervisor. It lies at the
-// beginning of memory that both share. Batch.java has the other side, and Detours.java leads the program here.
-//
-//   0    the first instructions of a process: they map that memory, and go on to the program
-//   64   their data: the descriptor of the memory, its size, and where the program begins
-//   96   in place of a system call; rcx is the address of its instruction
+// Answers calls of a program in its own process, from what the supervisor has offered, and lists them for the supervisor. It lies in the
+// second page of the memory that both share. Batch.java has the other side, and Detours.java leads the program to its first byte in place
+// of a system call; rcx is the address of that instruction.
+
 #include <asm/errno.h>
 #include <asm/unistd.h>
 
-enum { OFFERS = 24, CALLS = 32, BYTES = 48 << 10, NO_ANSWER = -4096 };
+enum { OFFERS = 24, CALLS = 32, BYTES = 48 << 10, NO_ANSWER = -4096, CALL_NANOS = 400 };
 
 // A connection that never lets the program wait.
 struct offer {
@@ -20,26 +18,30 @@ struct call {
   int number, answer;
   int offer;
   int from; // What was written, in `bytes`.
+    long nanos;
 };
 
 struct batch {
   int calls_left;
   int quiet_poll; // An epoll descriptor with nothing to tell; negative if there is none.
-  int offers_made, calls_made, bytes_used;
+  int offers_made, calls_made, bytes_used, padding;
   struct offer offers[OFFERS];
   struct call calls[CALLS];
   char bytes[BYTES];
 };
 
-// The third page. The second one is the stack: that of the program may have no room.
+// The fourth page. The third one is the stack: that of the program may have no room.
 extern struct batch batch __attribute__((visibility("hidden")));
+
+// Of the clock; see clock.S.
+extern long now __attribute__((visibility("hidden")));
 
 static void copy(char *to, const char *from, unsigned long size) {
   __asm__ volatile("rep movsb" : "+D"(to), "+S"(from), "+c"(size) : : "memory");
 }
 
 static long listed(int number, int answer, int offer, int from) {
-  batch.calls[batch.calls_made++] = (struct call){number, answer, offer, from};
+  batch.calls[batch.calls_made++] = (struct call){number, answer, offer, from, now += CALL_NANOS};
   batch.calls_left--;
   return answer;
 }
@@ -79,22 +81,6 @@ __attribute__((used)) static long answer(int descriptor, char *memory, unsigned 
 __asm__(
     "        .intel_syntax noprefix\n"
     "        .section .text.first, \"ax\"\n"
-    "first:  xor     edi, edi\n"
-    "        mov     rsi, [rip + 1f + 8]\n"
-    "        mov     edx, 7\n"  // to read, write and carry out
-    "        mov     r10d, 1\n" // shared
-    "        mov     r8, [rip + 1f]\n"
-    "        xor     r9d, r9d\n"
-    "        mov     eax, 9\n"  // mmap
-    "        syscall\n"
-    "        mov     rsi, rax\n" // The supervisor sees where it is, as an argument of the next call.
-    "        mov     rdi, r8\n"
-    "        mov     eax, 3\n"  // close
-    "        syscall\n"
-    "        xor     edx, edx\n"
-    "        jmp     [rip + 1f + 16]\n"
-    "        .org    64\n"
-    "1:      .org    96\n"
     // Like a system call, it changes only rax, rcx and r11.
     "        cmp     dword ptr [rip + batch], 0\n"
     "        jle     2f\n"

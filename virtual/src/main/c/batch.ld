@@ -1,7 +1,8 @@
 /* The code of batch.c as it lies in the shared memory, and where its data are there. */
 OUTPUT_FORMAT(binary)
 SECTIONS {
-  .text 0 : { *(.text.first) *(.text .text.* .rodata*) }
+  .text 4096 : { *(.text.first) *(.text .text.* .rodata*) }
+  now = ADDR(.text) - 4096;
   batch = ADDR(.text) + 8192;
   /DISCARD/ : { *(*) }
 }

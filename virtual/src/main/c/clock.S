@@ -1,35 +1,45 @@
-# What a program finds in place of the kernel's functions that tell the time without a system call. The supervisor writes the time into
-# the last 64 bytes whenever the program goes on.
+# What a program finds in place of the kernel's functions that tell the time without a system call. They read the clock in the memory that
+# all programs share with the supervisor. KernelFunctions.java puts this there, and SharedClock.java has the other side.
 #
-#   0    clock_gettime        data + 0, 8    the wall clock, in seconds and nanoseconds
-#   80   gettimeofday         data + 16, 24  the monotonic clock
-#   144  time                 data + 32      the microseconds of the wall clock
-#   192  the data             data + 40      the address of a number that the program can write: how often it has looked
-#
-# One look in 1,024 is a real call, for which time passes. So a loop that waits for a time ends.
+#   0    clock_gettime
+#   80   gettimeofday
+#   144  time
+#   240  the first instructions of a process: they map the shared memory, and go on to the program
+#   304  the data: the descriptor of that memory, its size, the rights to it, where the program begins, and where the memory is
         .intel_syntax noprefix
         .text
-data = 192
+descriptor = 304
+length = 312
+rights = 320
+program = 328
+shared = 336
 
+# The clock
+now = 0
+turn_end = 8
+wall_ahead = 16
+
+LOOK_NANOS = 1100                       # .NET doubles its work until that has taken more than a microsecond.
+SECOND = 1000000000
+
+base:
 clock_gettime:
         cmp     edi, 7
         ja      1f
         mov     eax, 0xf3               # the clocks 0, 1, 4, 5, 6 and 7
         bt      eax, edi
         jnc     1f
-        lea     rdx, [rip + clock_gettime + data]
-        mov     rax, [rdx + 40]
-        inc     dword ptr [rax]
-        test    dword ptr [rax], 0x3ff
-        jz      1f
-        mov     eax, 0x21               # 0 and 5 are the wall clock
-        bt      eax, edi
-        jc      2f
-        add     rdx, 16
-2:      mov     rax, [rdx]
+        call    look
+        jc      1f
+        mov     ecx, 0x21               # 0 and 5 are the wall clock
+        bt      ecx, edi
+        jnc     2f
+        add     rax, [r8 + wall_ahead]
+2:      xor     edx, edx
+        mov     ecx, SECOND
+        div     rcx
         mov     [rsi], rax
-        mov     rax, [rdx + 8]
-        mov     [rsi + 8], rax
+        mov     [rsi + 8], rdx
         xor     eax, eax
         ret
 1:      mov     eax, 228
@@ -40,14 +50,17 @@ clock_gettime:
 gettimeofday:
         test    rdi, rdi
         jz      1f
-        lea     rdx, [rip + clock_gettime + data]
-        mov     rax, [rdx + 40]
-        inc     dword ptr [rax]
-        test    dword ptr [rax], 0x3ff
-        jz      2f
-        mov     rax, [rdx]
+        call    look
+        jc      2f
+        add     rax, [r8 + wall_ahead]
+        xor     edx, edx
+        mov     ecx, SECOND
+        div     rcx
         mov     [rdi], rax
-        mov     rax, [rdx + 32]
+        mov     eax, edx
+        xor     edx, edx
+        mov     ecx, 1000
+        div     ecx
         mov     [rdi + 8], rax
 1:      xor     eax, eax
         ret
@@ -57,18 +70,48 @@ gettimeofday:
 
         .org    144
 time:
-        lea     rdx, [rip + clock_gettime + data]
-        mov     rax, [rdx + 40]
-        inc     dword ptr [rax]
-        test    dword ptr [rax], 0x3ff
-        mov     eax, 201
-        jz      2f
-        mov     rax, [rdx]
+        call    look
+        jc      2f
+        add     rax, [r8 + wall_ahead]
+        xor     edx, edx
+        mov     ecx, SECOND
+        div     rcx
         test    rdi, rdi
         jz      1f
         mov     [rdi], rax
 1:      ret
-2:      syscall
+2:      mov     eax, 201
+        syscall
         ret
 
-        .org    256
+# Moves the clock. The monotonic time is in rax then, and the clock's address in r8. Sets the carry if the supervisor must be asked instead.
+look:
+        mov     r8, [rip + base + shared]
+        cmp     r8, 1
+        jc      1f
+        mov     rax, [r8 + now]
+        add     rax, LOOK_NANOS
+        cmp     [r8 + turn_end], rax
+        jc      1f
+        mov     [r8 + now], rax
+1:      ret
+
+        .org    240
+first:
+        xor     edi, edi
+        mov     rsi, [rip + base + length]
+        mov     rdx, [rip + base + rights]
+        mov     r10d, 1                 # MAP_SHARED
+        mov     r8, [rip + base + descriptor]
+        xor     r9d, r9d
+        mov     eax, 9                  # mmap
+        syscall
+        mov     rsi, rax                # The supervisor sees where it is, as an argument of the next call.
+        mov     rdi, r8
+        mov     eax, 3                  # close
+        syscall
+        xor     edx, edx
+        jmp     [rip + base + program]
+
+        .org    descriptor
+        .org    shared + 8

@@ -1,7 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,32 +10,27 @@ import org.jspecify.annotations.Nullable;
 /// and the run is the same as if each had come alone.
 final class Batch {
     /// Where `batch.c` begins in place of a system call.
-    static final int ENTRY = 96;
-
-    static final int SHARED_BYTES = 64 << 10;
-    static final byte[] CODE = Launcher.resource("batch-x86_64");
+    static final int ENTRY = SharedMemory.PAGE;
 
     // `struct batch`
     private static final int MOST_OFFERS = 24;
     private static final int MOST_CALLS = 32;
     private static final int MOST_BYTES = 48 << 10;
-    private static final int RECORD_BYTES = 16;
-    private static final int CALLS_LEFT = 8192;
+    private static final int OFFER_BYTES = 16;
+    private static final int CALL_BYTES = 24;
+    private static final int CALLS_LEFT = 3 * SharedMemory.PAGE;
     private static final int QUIET_POLL = CALLS_LEFT + 4;
     private static final int OFFERS_MADE = CALLS_LEFT + 8;
     private static final int CALLS_MADE = CALLS_LEFT + 12;
     private static final int BYTES_USED = CALLS_LEFT + 16;
-    private static final int OFFERS = CALLS_LEFT + 20;
-    private static final int CALLS = OFFERS + MOST_OFFERS * RECORD_BYTES;
-    private static final int BYTES = CALLS + MOST_CALLS * RECORD_BYTES;
+    private static final int OFFERS = CALLS_LEFT + 24;
+    private static final int CALLS = OFFERS + MOST_OFFERS * OFFER_BYTES;
+    private static final int BYTES = CALLS + MOST_CALLS * CALL_BYTES;
 
     /// More is read by calls of its own, and not copied for each turn until then.
     private static final int MOST_UNREAD = 4096;
 
-    /// One memory serves all processes, because one thread runs at a time.
-    static final int FILE = Linux.inMemory(Arrays.copyOf(CODE, SHARED_BYTES));
-
-    private static final Scratch SHARED = Linux.map(FILE, SHARED_BYTES);
+    private static final Scratch SHARED = SharedMemory.BYTES;
 
     private record Connection(int descriptor, TcpSocket socket) {}
 
@@ -55,7 +49,9 @@ final class Batch {
     }
 
     /// To be called outside of a simulation, where files are real.
-    static void begins() {}
+    static void begins() {
+        SHARED.put(ENTRY, Launcher.resource("batch-x86_64"));
+    }
 
     /// Offers what the next calls of a thread may need, which is about to get an answer.
     void open(LinuxThread thread, int mostCalls) {
@@ -63,7 +59,7 @@ final class Batch {
         learn(thread);
         int used = 0;
         int at = OFFERS;
-        for (int i = 0; i < connections.size(); i++, at += RECORD_BYTES) {
+        for (int i = 0; i < connections.size(); i++, at += OFFER_BYTES) {
             Connection each = connections.get(i);
             boolean isPlain = each.socket.isPlain();
             int unread = each.socket.available();
@@ -118,10 +114,10 @@ final class Batch {
         isOpen = false;
         SHARED.putInt(CALLS_LEFT, 0);
         int count = SHARED.getInt(CALLS_MADE);
-        for (int at = CALLS; at < CALLS + count * RECORD_BYTES; at += RECORD_BYTES) {
+        for (int at = CALLS; at < CALLS + count * CALL_BYTES; at += CALL_BYTES) {
             int call = SHARED.getInt(at);
             int answer = SHARED.getInt(at + 4);
-            process.program.passes(Turns.CALL_NANOS);
+            process.program.sharedClock.catchUp(SHARED.getLong(at + 16));
             if (answer > 0) {
                 TcpSocket socket = connections.get(SHARED.getInt(at + 8)).socket;
                 long done =

@@ -35,9 +35,6 @@ final class Detours {
     private static final int PAGE = 4096;
     private static final int DETOUR_BYTES = 32;
 
-    /// Where the first instructions in `batch.c` have their data.
-    private static final int FIRST_DATA = 64;
-
     // Of a program header
     private static final int HEADER_BYTES = 56;
     private static final int IS_LOADED = 1;
@@ -59,14 +56,13 @@ final class Detours {
     }
 
     /// For a program that has been loaded, and that the [Tracer] holds; null if it gets none.
-    static @Nullable Detours of(LinuxProcess process) {
-        Map<Long, Long> facts = Preparation.facts(process);
+    static @Nullable Detours of(LinuxProcess process, Map<Long, Long> facts) {
         long entry = facts.getOrDefault(9L /* AT_ENTRY */, 0L);
         for (MemoryMap.Region region : MemoryMap.of(process.id)) {
             if (region.isCode() && region.overlaps(entry, entry + 1)) {
                 List<Place> places = Code.of(process, region).calls();
                 int room = places.isEmpty() ? 0 : room(process.memory, facts);
-                return room < Batch.ENTRY + places.size() * DETOUR_BYTES
+                return places.isEmpty() || room < places.size() * DETOUR_BYTES
                         ? null
                         : new Detours(process, region.from(), region.to() - room, places);
             }
@@ -101,27 +97,11 @@ final class Detours {
         return ends.size() == 1 ? Math.floorMod(-ends.getFirst(), PAGE) : 0;
     }
 
-    /// Lets the program map the shared memory before its first instruction. Its first call is `mmap` then, and its second one `close`.
-    ///
-    /// @return the descriptor that it expects the memory at
-    int divertBeginning() {
-        int free = process.freeDescriptor(0);
-        byte[] first = Arrays.copyOf(Batch.CODE, Batch.ENTRY);
-        filling(first)
-                .position(FIRST_DATA)
-                .putLong(free)
-                .putLong(Batch.SHARED_BYTES)
-                .putLong(Registers.get(process.id, Registers.NEXT_INSTRUCTION));
-        Registers.set(process.id, Registers.NEXT_INSTRUCTION, unused);
-        Preparation.write(process, unused, first);
-        return free;
-    }
-
     /// Changes the places.
     ///
     /// @param shared where the program has the shared memory
     void leadTo(long shared) {
-        long at = unused + Batch.ENTRY;
+        long at = unused;
         for (Place each : places) {
             long call = code + each.call;
             long moved = call - each.movedBytes;

@@ -12,9 +12,6 @@ final class Handover {
     private final Filter filter;
     private final Consumer<LinuxProcess> onEnd;
 
-    /// Whether the thread that runs has been told the time in this turn.
-    private boolean knowsTime;
-
     /// @param onEnd told of a process that ends while it is waited for
     Handover(LinuxProgram program, Filter filter, Consumer<LinuxProcess> onEnd) {
         this.program = program;
@@ -22,15 +19,8 @@ final class Handover {
         this.onEnd = onEnd;
     }
 
-    void turnBegins() {
-        knowsTime = false;
-    }
-
     void answer(LinuxThread thread, long answer) {
-        if (!knowsTime || answer == Calls.BY_KERNEL || tellsTime(thread.call)) {
-            program.tellsTime(thread.process);
-            knowsTime = true;
-        }
+        program.sharedClock.tell();
         if (thread.isHeld) {
             Tracer.interrupt(thread.id);
         }
@@ -52,19 +42,6 @@ final class Handover {
         for (Waiting waiting = new Waiting(); thread.realState() == 'R'; ) {
             waiting.pause(thread.id, "wait for its answer");
         }
-    }
-
-    /// Whether the answer is a time. Where a program reads it without a call, it stands still for the few microseconds of a turn, and
-    /// must not fall behind what else the program hears.
-    private static boolean tellsTime(int call) {
-        return switch (call) {
-            case SystemCall.CLOCK_GETTIME,
-                    SystemCall.GETTIMEOFDAY,
-                    SystemCall.TIME,
-                    SystemCall.TIMES ->
-                    true;
-            default -> false;
-        };
     }
 
     // Waiting for the next call

@@ -45,9 +45,6 @@ final class LinuxProcess {
     /// The thread that started its last child.
     @Nullable LinuxThread lastMaker;
 
-    /// Where the program reads the time; 0 if it asks by system calls.
-    long clock;
-
     /// Null unless its program has [Detours].
     @Nullable Batch batch;
 

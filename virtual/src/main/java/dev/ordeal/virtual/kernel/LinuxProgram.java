@@ -56,6 +56,7 @@ public final class LinuxProgram extends Node {
     private final Console output;
     private final Console errors;
     final Equipment equipment;
+    final SharedClock sharedClock = new SharedClock(this);
     final SignalCalls signals;
     final FileCalls files;
     private final Launcher launched;
@@ -198,13 +199,6 @@ public final class LinuxProgram extends Node {
     /// When one of Linux' clocks will show a time.
     long worldTime(int clock, long time) {
         return nanos() + time - time(clock);
-    }
-
-    /// Writes the time for a process that is about to go on, where it reads it without a call.
-    void tellsTime(LinuxProcess process) {
-        if (process.clock != 0) {
-            Preparation.tellTime(process, time(0), time(1));
-        }
     }
 
     Map<String, LocalSocket> localSockets() {

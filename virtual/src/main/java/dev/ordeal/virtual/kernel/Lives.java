@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Begins and ends the threads and processes of a program. The kernel does that within the turn of whoever caused it, so that it always
@@ -78,36 +79,43 @@ final class Lives {
         process.borrowedFrom = null;
         givesBack(parent);
         LinuxThread first = processes.executes(thread);
-        Preparation.of(process, program.random);
+        Map<Long, Long> facts = Preparation.facts(process);
+        KernelFunctions functions = KernelFunctions.replaced(process, facts);
+        Preparation.of(process, facts, program.random);
         LoadedProgram.equip(process, program.equipment);
-        program.tellsTime(process);
-        Detours detours = Detours.of(process);
-        if (detours == null) {
+        if (functions == null) {
             Tracer.letGo(process.id);
         } else {
-            beginsBatches(first, detours);
+            sharesMemory(first, functions, Detours.of(process, facts));
         }
         handover.awaitTurn(first.isOver() ? null : first);
         return false;
     }
 
-    /// The two calls by which a program gets the memory of its batches are no steps of the run.
-    private void beginsBatches(LinuxThread first, Detours detours) {
-        int descriptor = detours.divertBeginning();
+    /// The two calls by which a program gets the [SharedMemory] are no steps of the run. If it gets none, it asks for everything.
+    private void sharesMemory(
+            LinuxThread first, KernelFunctions functions, @Nullable Detours detours) {
+        int descriptor = first.process.freeDescriptor(0);
+        functions.divertBeginning(
+                descriptor, detours == null ? KernelFunctions.CLOCK : KernelFunctions.ALL);
         Tracer.letGo(first.id);
         if (!handover.awaitCall(first)) {
             return;
         }
-        int unused = filter.add(first, Batch.FILE, false, descriptor);
+        int unused = filter.add(first, SharedMemory.FILE, false, descriptor);
         handover.answer(first, Calls.BY_KERNEL);
-        if (handover.awaitCall(first)) {
-            long shared = first.arguments[1];
-            if (shared > 0) {
+        if (!handover.awaitCall(first)) {
+            return;
+        }
+        long shared = first.arguments[1];
+        if (shared > 0) {
+            functions.leadTo(shared);
+            if (detours != null) {
                 detours.leadTo(shared);
                 first.process.batch = new Batch(first.process);
             }
-            handover.answer(first, Calls.BY_KERNEL);
         }
+        handover.answer(first, Calls.BY_KERNEL);
     }
 
     // Ends

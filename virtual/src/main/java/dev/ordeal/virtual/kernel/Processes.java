@@ -86,7 +86,6 @@ final class Processes {
                         id,
                         sharesMemory ? parent.space : spaces++,
                         sharesDescriptors ? parent.descriptors : parent.descriptors.copy());
-        child.clock = parent.clock;
         child.scanned.addAll(parent.scanned);
         parent.lastMaker = maker;
         alive.add(child);

@@ -14,8 +14,8 @@ final class TimeCalls {
     /// Runtimes that poll every few microseconds would be most of the work. POSIX lets a sleep be longer.
     static final long SHORTEST_SLEEP = 1_000_000;
 
-    /// For which a thousand looks at a clock without a system call stand; see `clock.S`.
-    private static final long LOOKS_NANOS = 20_000;
+    /// What a look at a clock takes if it is a system call.
+    private static final long LOOK_NANOS = 20_000;
 
     private final LinuxProgram program;
 
@@ -29,7 +29,7 @@ final class TimeCalls {
         LinuxProcess process = thread.process;
         return switch (thread.call) {
             case SystemCall.CLOCK_GETTIME -> {
-                program.passes(LOOKS_NANOS);
+                looks();
                 long nanos = time(thread, (int) a[0]);
                 if (nanos < 0) {
                     yield LinuxError.INVALID;
@@ -44,14 +44,14 @@ final class TimeCalls {
                 yield 0;
             }
             case SystemCall.GETTIMEOFDAY -> {
-                program.passes(LOOKS_NANOS);
+                looks();
                 if (a[0] != 0) {
                     memory.putMicros(a[0], program.time(0));
                 }
                 yield 0;
             }
             case SystemCall.TIME -> {
-                program.passes(LOOKS_NANOS);
+                looks();
                 long seconds = program.time(0) / 1_000_000_000L;
                 if (a[0] != 0) {
                     memory.putLongs(a[0], seconds);
@@ -72,7 +72,7 @@ final class TimeCalls {
                         absolute ? program.worldTime((int) a[0], time) : program.nanos() + time);
             }
             case SystemCall.TIMES -> {
-                program.passes(LOOKS_NANOS);
+                looks();
                 if (a[0] != 0) {
                     long own = time(thread, OF_PROCESS);
                     memory.putLongs(a[0], own / TICK, 0, childrensNanos(process) / TICK, 0);
@@ -80,7 +80,7 @@ final class TimeCalls {
                 yield program.time(1) / TICK;
             }
             case SystemCall.GETRUSAGE -> {
-                program.passes(LOOKS_NANOS);
+                looks();
                 long nanos =
                         switch ((int) a[0]) {
                             case -1 -> childrensNanos(process);
@@ -130,6 +130,12 @@ final class TimeCalls {
             default -> // A program does not set the clock of its machine.
                     LinuxError.NOT_PERMITTED;
         };
+    }
+
+    /// Whoever asks for the time is mostly in a loop, at the end of its turn: see [SharedClock].
+    private void looks() {
+        program.passes(LOOK_NANOS);
+        program.turns().yields();
     }
 
     /// What a clock shows; negative if there is no such clock. Those of the processor count the virtual time that calls take.

@@ -5,8 +5,8 @@ final class Turns {
     /// An answer for the kernel to let a write fail without a signal.
     static final long BROKEN_PIPE_WITHOUT_SIGNAL = Long.MIN_VALUE + 2;
 
-    /// The time that a call takes.
-    static final long CALL_NANOS = 400;
+    /// The time that a call takes, also in `batch.c`.
+    private static final long CALL_NANOS = 400;
 
     /// A thread makes at most so many calls before the scheduler draws again. Long turns keep the processor's caches warm.
     private static final int LONGEST_TURN = 32;
@@ -36,16 +36,17 @@ final class Turns {
     /// Answers the call of a thread, and lets it run until the next one, several times.
     void take(LinuxThread thread) {
         program.disk.runs();
+        program.sharedClock.turnBegins();
         Spin spin = thread.spin;
         if (spin != null) {
             handover.looksAgain(thread, spin);
+            program.sharedClock.catchUp();
             return;
         }
         if (!thread.hasCalled()) {
             return; // It was woken in its last turn, and has lent its memory to a child since.
         }
         yields = false;
-        handover.turnBegins();
         for (int turn = program.random.nextInt(LONGEST_TURN); ; turn--) {
             program.passes(CALL_NANOS);
             if (++answered % CALLS_BETWEEN_LOOKS == 0) {
@@ -69,6 +70,7 @@ final class Turns {
             }
             boolean hasCalled = goesOn(thread, answer);
             turn -= batch == null ? 0 : batch.close();
+            program.sharedClock.catchUp();
             if (!hasCalled) {
                 return;
             }

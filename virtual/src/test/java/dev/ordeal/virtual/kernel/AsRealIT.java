@@ -93,7 +93,8 @@ final class AsRealIT {
                 "copies.py",
                 "news.py",
                 "locks.py",
-                "limits.py"
+                "limits.py",
+                "clocks.py"
             })
     void pythonPrograms(String name) throws IOException, InterruptedException {
         Path program = Path.of("src/test/python", name).toAbsolutePath();

@@ -12,6 +12,9 @@ public final class Points {
     private static final int STALL_MILLIS = 1;
     private static final int POINTS_BETWEEN_LOOKS = 64;
 
+    /// A look at the clock takes virtual time, so after so many points of a period there is only one for as many.
+    private static final int MANY_POINTS = 1024;
+
     /// So many rounds of loops take the time of a stall, at least.
     private static final int ROUNDS_OF_A_STALL = 1 << 18;
 
@@ -33,7 +36,8 @@ public final class Points {
     /// Called by the program, wherever [PointPlacing] has put a point.
     public static void reached() {
         int number = ++reachedInPeriod;
-        if (number == stallsAt || number % POINTS_BETWEEN_LOOKS == 0) {
+        int between = number < MANY_POINTS ? POINTS_BETWEEN_LOOKS : MANY_POINTS;
+        if (number == stallsAt || (number & (between - 1)) == 0) {
             looks(number);
         }
     }
