@@ -132,6 +132,22 @@ static void any_thread(void) {
   puts("all handled");
 }
 
+static volatile int begun;
+
+static void *begins(void *nothing) {
+  begun++;
+  return 0;
+}
+
+// As InnoDB starts its threads.
+static void awaited_in_a_loop(void) {
+  for (int i = 0; i < 5; i++) {
+    start(begins);
+    while (begun == i) __builtin_ia32_pause();
+  }
+  puts("all begun");
+}
+
 int main(int count, char **arguments) {
   sem_init(&event, 0, 0);
 #define WAY(name) if (strcmp(arguments[1], #name) == 0) name()
@@ -143,4 +159,5 @@ int main(int count, char **arguments) {
   WAY(first_thread_first);
   WAY(robust_lock);
   WAY(any_thread);
+  WAY(awaited_in_a_loop);
 }

@@ -80,7 +80,7 @@ final class Handover {
                 silence = silence == null ? new Silence(thread) : silence;
                 silence.lasts();
                 if (silence.maySpin()) {
-                    if (spins(thread)) {
+                    if (spins(thread, silence.isLong())) {
                         return false;
                     }
                     silence.computes();
@@ -97,25 +97,26 @@ final class Handover {
     }
 
     /// Whether a thread waits for another one in a loop without calls. Then the others go on, and it looks again later.
-    private boolean spins(LinuxThread thread) {
+    ///
+    /// @param inAnyLoop whether it is worth the search also in a loop that does not [say that it waits][Spin#pauses]
+    private boolean spins(LinuxThread thread, boolean inAnyLoop) {
         if (!Tracer.seize(thread.id)) {
             return false;
         }
+        // A call that it makes meanwhile is not taken. Then the kernel stops it there, and lets it
+        // make the call again, so that this look changes nothing in the run.
         Tracer.interrupt(thread.id);
         for (Waiting waiting = new Waiting(); !Tracer.hasStopped(thread.id); ) {
             waiting.pause(thread.id, "stop");
-            int ready = filter.awaits(thread.process, 0);
-            if ((ready & 1) != 0) {
-                receive(thread);
-                if (thread.hasCalled()) {
-                    thread.isHeld = true; // It stops after this call, and is let go then.
-                    return false;
-                }
-            } else if (ready != 0) {
+            if (thread.process.hasEnded(0)) {
                 return false;
             }
         }
-        Spin spin = Spin.of(thread);
+        boolean isInLoop =
+                Tracer.stoppedAtEvent()
+                        && Registers.get(thread.id, Registers.CALL) < 0
+                        && (inAnyLoop || Spin.pauses(thread));
+        Spin spin = isInLoop ? Spin.of(thread) : null;
         if (spin == null) {
             Tracer.letGoWithSignal(thread.id);
             return false;

@@ -101,6 +101,11 @@ final class LinuxThread extends Strand {
         return Linux.clock((~process.id << 3) | 2);
     }
 
+    /// The part of that outside of the kernel. It grows in steps of some milliseconds.
+    long ownCodeNanos() {
+        return Linux.clock((~process.id << 3) | 1);
+    }
+
     /// As `ps` shows it: `R` if it runs or waits for a processor, `Z` if it has ended, `X` if it is gone.
     char realState() {
         String stat = Linux.text("/proc/" + process.id + "/task/" + id + "/stat");

@@ -3,7 +3,7 @@ package dev.ordeal.virtual.kernel;
 /// For how long a thread has made no system call. The time counts in which it works, or waits in the real kernel. A busy machine, or one
 /// that sleeps, adds nothing: a node must not be killed for that.
 final class Silence {
-    static final int LOOK_MILLIS = 100;
+    static final int LOOK_MILLIS = 10;
 
     private static final long SECOND = 1_000_000_000;
     private static final int SECONDS_BETWEEN_WORDS = 10;
@@ -11,10 +11,11 @@ final class Silence {
 
     private final LinuxThread thread;
     private final long workedBefore;
+    private final long ownCodeBefore;
     private long worked;
     private long waited;
 
-    /// Whoever has worked for so long may wait for another thread.
+    private long nextLook;
     private long suspectAt = SECOND;
 
     private int toldSeconds;
@@ -22,6 +23,7 @@ final class Silence {
     Silence(LinuxThread thread) {
         this.thread = thread;
         workedBefore = thread.workedNanos();
+        ownCodeBefore = thread.ownCodeNanos();
     }
 
     /// No call has come for the time of another look. Says so in the log now and then, and ends the process at last.
@@ -41,13 +43,21 @@ final class Silence {
         }
     }
 
-    /// Whether it is time to look for a [Spin].
+    /// Whether it is time to look for a [Spin]. Not before the program has run: a stop could cut short what the kernel does for its last call.
     boolean maySpin() {
+        return worked > nextLook && thread.ownCodeNanos() > ownCodeBefore;
+    }
+
+    /// Whether it has worked for so long that a close look is cheap beside that.
+    boolean isLong() {
         return worked > suspectAt;
     }
 
     /// It was looked at, and does not spin.
     void computes() {
-        suspectAt = worked + 5 * SECOND;
+        nextLook = worked + Math.min(worked, SECOND);
+        if (isLong()) {
+            suspectAt = worked + 5 * SECOND;
+        }
     }
 }

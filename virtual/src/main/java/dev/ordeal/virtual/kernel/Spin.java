@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class Spin {
     private static final int ONE_INSTRUCTION = 9;
     private static final byte PUSH_FLAGS = (byte) 0x9c;
+    private static final int NEAR = 16;
 
     /// What has not gone round twice by then is taken for work.
     private static final int MOST_INSTRUCTIONS = 20_000;
@@ -17,10 +18,30 @@ final class Spin {
     private static final long LONGEST_PAUSE = 1_000_000;
 
     private final byte[] place;
+
+    /// Of a round. A thread that is not back at its place by then has left the loop.
+    private final int mostInstructions;
+
     private long pause = FIRST_PAUSE;
 
-    private Spin(byte[] place) {
+    private Spin(byte[] place, int mostInstructions) {
         this.place = place;
+        this.mostInstructions = mostInstructions;
+    }
+
+    /// Whether a stopped thread is near the instruction `pause`, by which loops tell the processor that they wait.
+    static boolean pauses(LinuxThread thread) {
+        long next = Registers.get(thread.id, Registers.NEXT_INSTRUCTION);
+        long page = next & -SharedMemory.PAGE;
+        long from = Math.max(page, next - NEAR);
+        long to = Math.min(page + SharedMemory.PAGE, next + NEAR);
+        byte[] code = thread.memory().bytes(from, (int) (to - from));
+        for (int at = 1; at < code.length; at++) {
+            if (code[at - 1] == (byte) 0xf3 && code[at] == (byte) 0x90) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Looks whether a thread that the [Tracer] has stopped goes round.
@@ -30,7 +51,7 @@ final class Spin {
         for (int i = 0; now != null && i < MOST_INSTRUCTIONS; i++) {
             rounds.add(now);
             if (rounds.repeat()) {
-                Spin spin = new Spin(rounds.least());
+                Spin spin = new Spin(rounds.least(), 2 * i);
                 return spin.goesRound(thread) ? spin : null;
             }
             now = next(thread);
@@ -43,7 +64,7 @@ final class Spin {
     /// @return false if it has left the loop
     boolean goesRound(LinuxThread thread) {
         byte[] now = registers(thread);
-        for (int i = 0; now != null && i < MOST_INSTRUCTIONS; i++) {
+        for (int i = 0; now != null && i < mostInstructions; i++) {
             now = next(thread);
             if (Arrays.equals(now, place)) {
                 return true;

@@ -47,7 +47,8 @@ final class EndsIT {
                 "borrowed_memory",
                 "first_thread_first",
                 "robust_lock",
-                "any_thread"
+                "any_thread",
+                "awaited_in_a_loop"
             })
     void isAsRealAndRepeats(String way) throws IOException, InterruptedException {
         List<String> command = List.of(program(), way);
