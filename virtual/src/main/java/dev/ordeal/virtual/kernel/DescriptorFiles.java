@@ -13,6 +13,9 @@ final class DescriptorFiles {
 
     private static final Pattern INFORMATION = Pattern.compile("/proc/.+/fdinfo/\\d+");
 
+    private static final Pattern OF_DESCRIPTOR =
+            Pattern.compile(".*/root/proc/(\\d{1,9})(?:/task/\\d+)?/fd/(\\d{1,9})");
+
     private final FileView view;
 
     DescriptorFiles(FileView view) {
@@ -35,7 +38,7 @@ final class DescriptorFiles {
         if (!target.matches()) {
             return Calls.BY_KERNEL;
         }
-        String seen = target.group(1) + ":[" + number(real) + "]";
+        String seen = target.group(1) + ":[" + number(process, real) + "]";
         int size = Math.min(room, seen.length());
         thread.memory().put(a[first + 1], seen.getBytes(StandardCharsets.UTF_8), 0, size);
         return size;
@@ -48,7 +51,7 @@ final class DescriptorFiles {
         if (real == null || Paths.isTooLong(real) || !Linux.exists(real)) {
             return null;
         }
-        int number = number(real.replace("/fdinfo/", "/fd/"));
+        int number = number(reader, real.replace("/fdinfo/", "/fd/"));
         return Linux.text(real)
                 .replaceFirst("(?m)^mnt_id:.*", "mnt_id:\t1")
                 .replaceFirst("(?m)^ino:.*", "ino:\t" + number)
@@ -56,8 +59,29 @@ final class DescriptorFiles {
                 .replaceAll("(?m)^inotify .*\n", "");
     }
 
+    /// What a path of a process leads to; null unless it names a descriptor that is answered here.
+    static @Nullable Description at(LinuxProcess reader, String path) {
+        String real = KernelFiles.real(reader, path, true);
+        return real == null ? null : behind(reader, real);
+    }
+
+    private static @Nullable Description behind(LinuxProcess reader, String link) {
+        Matcher parts = OF_DESCRIPTOR.matcher(link);
+        if (parts.matches()) {
+            for (LinuxProcess each : reader.program.processes().alive()) {
+                if (each.number == Integer.parseInt(parts.group(1))) {
+                    return each.descriptors.get(Integer.parseInt(parts.group(2)));
+                }
+            }
+        }
+        return null;
+    }
+
     /// The inode of what a link of the kernel stands for.
-    private int number(String link) {
+    private int number(LinuxProcess reader, String link) {
+        if (behind(reader, link) instanceof Socket socket) {
+            return socket.inode();
+        }
         int file = Linux.open(link, Open.PATH_ONLY);
         int number = view.number(FileView.inode(file), Linux.target(link));
         Linux.close(file);

@@ -5,6 +5,7 @@ import java.nio.file.InvalidPathException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Files, for whoever asks. The kernel has them, in the folders that the machine shows. What is changed is the concern of [DiskCalls] and [NameCalls].
 /// Calls that nobody answers are named.
@@ -235,26 +236,31 @@ final class FileCalls {
             }
         }
         String path = Paths.absolute(thread.process, folder, name);
+        boolean follows = (flags & Open.OF_LINK) == 0;
         byte[] provided = program.equipment.files().get(path);
         int file =
                 provided != null
                         ? Linux.inMemory(provided)
-                        : FileView.find(thread.process, path, (flags & Open.OF_LINK) == 0);
-        return file < 0 ? file : answer(thread, file, Linux.target("/proc/self/fd/" + file), to);
+                        : FileView.find(thread.process, path, follows);
+        if (file < 0) {
+            return file;
+        }
+        Description ours = follows ? DescriptorFiles.at(thread.process, path) : null;
+        return answer(thread, file, ours, to);
     }
 
     private long status(LinuxProcess process, int descriptor, LinuxThread thread, long to) {
         int file = Linux.copy(process.handle, descriptor);
-        if (file < 0) {
-            return Calls.BY_KERNEL;
-        }
-        boolean ours = process.descriptors.get(descriptor) != null;
-        String path = ours ? "" : Linux.target("/proc/self/fd/" + file);
-        return answer(thread, file, path, to);
+        return file < 0
+                ? Calls.BY_KERNEL
+                : answer(thread, file, process.descriptors.get(descriptor), to);
     }
 
-    private long answer(LinuxThread thread, int file, String path, long to) {
-        FileView.Origin origin = new FileView.Origin(path, paths.isSimulated(path), begun);
+    /// @param ours what the file stands in for; null if it is the kernel's
+    private long answer(LinuxThread thread, int file, @Nullable Description ours, long to) {
+        String path = ours == null ? Linux.target("/proc/self/fd/" + file) : "";
+        int inode = ours instanceof Socket socket ? socket.inode() : 0;
+        FileView.Origin origin = new FileView.Origin(path, paths.isSimulated(path), begun, inode);
         try {
             return thread.call == SystemCall.STATX
                     ? view.extended(thread.process, file, to, (int) thread.arguments[3], origin)

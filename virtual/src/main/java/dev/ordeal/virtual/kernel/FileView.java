@@ -21,7 +21,8 @@ final class FileView {
     ///
     /// @param isSimulated whether its real times mean nothing
     /// @param usual its time then, if nobody has changed it yet
-    record Origin(String path, boolean isSimulated, long usual) {}
+    /// @param inode 0 unless it has one of its own, as sockets do
+    record Origin(String path, boolean isSimulated, long usual, int inode) {}
 
     enum Kind {
         MISSING,
@@ -167,7 +168,7 @@ final class FileView {
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Inode inode = new Inode(status.getLong(0), status.getLong(8));
         Times at = times(inode, origin, nanos(status, 88));
-        status.putLong(0, 1).putLong(8, number(inode, origin.path));
+        status.putLong(0, 1).putLong(8, number(inode, origin));
         if (origin.isSimulated) {
             int mode = status.getInt(24);
             status.putLong(16, links(mode, status.getLong(16), origin)).putLong(56, BLOCK_BYTES);
@@ -199,10 +200,7 @@ final class FileView {
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Inode inode = inode(file);
         Times at = times(inode, origin, nanos(status, 112));
-        status.putLong(32, number(inode, origin.path))
-                .putInt(136, 0)
-                .putInt(140, 1)
-                .putLong(144, 1);
+        status.putLong(32, number(inode, origin)).putInt(136, 0).putInt(140, 1).putLong(144, 1);
         if (origin.isSimulated) {
             int mode = status.getShort(28);
             status.putInt(16, (int) links(mode, status.getInt(16), origin)).putInt(4, BLOCK_BYTES);
@@ -249,6 +247,10 @@ final class FileView {
             known = new Times(time, time);
         }
         return known;
+    }
+
+    private int number(Inode inode, Origin origin) {
+        return origin.inode == 0 ? number(inode, origin.path) : origin.inode;
     }
 
     /// The files of `/proc` get other inodes whenever the kernel has forgotten them.

@@ -159,7 +159,7 @@ final class KernelFiles {
     private static @Nullable String ofProcess(LinuxProcess reader, String path) {
         Matcher parts = OF_PROCESS.matcher(path);
         if (!parts.matches()) {
-            return null;
+            return SocketTables.text(reader, path);
         }
         Object number = parts.group(1).endsWith("self") ? reader.number : parts.group(1);
         String name = parts.group(3);

@@ -85,6 +85,7 @@ public final class LinuxProgram extends Node {
         descriptors.put(1, program.output, false);
         descriptors.put(2, program.errors, false);
         program.lives.begins(descriptors);
+        MachineState.of(program.host).begins(program);
         return program;
     }
 
@@ -244,6 +245,7 @@ public final class LinuxProgram extends Node {
             return;
         }
         over = true;
+        MachineState.of(host).ends(this);
         output.ends();
         errors.ends();
         String unused = launched.awaitEnd();

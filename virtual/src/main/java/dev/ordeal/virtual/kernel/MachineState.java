@@ -23,8 +23,36 @@ final class MachineState {
     /// Those that wait for news of its files.
     private final List<FileNews> news = new ArrayList<>(0);
 
+    private final List<LinuxProgram> programs = new ArrayList<>(1);
+
+    /// Far from those of files.
+    private int socketInodes = 1 << 30;
+
     static MachineState of(Host host) {
         return ALL.computeIfAbsent(host, each -> new MachineState());
+    }
+
+    void begins(LinuxProgram program) {
+        programs.add(program);
+    }
+
+    void ends(LinuxProgram program) {
+        programs.remove(program);
+    }
+
+    /// Those that its processes have descriptors of.
+    List<Socket> openSockets() {
+        return programs.stream()
+                .flatMap(program -> program.processes().alive().stream())
+                .flatMap(process -> process.descriptors.all().stream())
+                .filter(Socket.class::isInstance)
+                .map(Socket.class::cast)
+                .distinct()
+                .toList();
+    }
+
+    int newSocketInode() {
+        return socketInodes++;
     }
 
     void add(FileNews reader) {

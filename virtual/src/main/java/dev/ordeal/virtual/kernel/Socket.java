@@ -21,6 +21,7 @@ abstract class Socket extends Description {
     final SocketOptions options = new SocketOptions();
     private final int family;
     private final int type;
+    private int inode;
 
     Socket(LinuxProgram program, int family, int type) {
         this.program = program;
@@ -32,6 +33,14 @@ abstract class Socket extends Description {
     @Override
     int lookalike() {
         return program.socket();
+    }
+
+    /// Tells it from the other sockets of its machine, for whoever looks for the process that has a port.
+    int inode() {
+        if (inode == 0) {
+            inode = MachineState.of(program.host).newSocketInode();
+        }
+        return inode;
     }
 
     int type() {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Sockets: the simulated network, and connections within a machine.
 final class SocketCalls {
     private static final int NETLINK = 16;
+    private static final int ABOUT_SOCKETS = 4;
     private static final int MULTIPATH_TCP = 262;
 
     // Flags of sending and receiving
@@ -88,6 +89,9 @@ final class SocketCalls {
         int family = (int) a[0];
         int type = (int) a[1] & 0xf;
         int protocol = (int) a[2];
+        if (family == NETLINK && protocol == ABOUT_SOCKETS) {
+            return LinuxError.NO_PROTOCOL; // The kernel knows none. Programs read the tables then.
+        }
         if (family == NETLINK) {
             return Netlink.open(
                     thread, (a[1] & Open.NONBLOCKING) != 0, (a[1] & Open.CLOSES_ON_EXEC) != 0);

@@ -87,6 +87,7 @@ final class SystemCall {
     static final int SYSINFO = 99;
     static final int TIMES = 100;
     static final int PTRACE = 101;
+    static final int GETUID = 102;
     static final int RT_SIGPENDING = 127;
     static final int RT_SIGTIMEDWAIT = 128;
     static final int RT_SIGQUEUEINFO = 129;

@@ -102,7 +102,15 @@ final class AsRealIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"shutdown.py", "senders.py", "options.py", "resets.py", "names.py"})
+    @ValueSource(
+            strings = {
+                "shutdown.py",
+                "senders.py",
+                "options.py",
+                "resets.py",
+                "names.py",
+                "tables.py"
+            })
     void sockets(String name) throws IOException, InterruptedException {
         pythonPrograms(name);
     }

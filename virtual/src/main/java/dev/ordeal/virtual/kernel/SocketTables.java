@@ -1,0 +1,83 @@
+package dev.ordeal.virtual.kernel;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The sockets of a machine as `/proc/net/tcp` and its relatives list them. Start scripts wait until `ss`, `netstat` or `lsof` finds a
+/// port there. The real kernel knows none of them.
+final class SocketTables {
+    private static final Pattern TABLE =
+            Pattern.compile("/proc/(?:self/|thread-self/|\\d+/)?net/(tcp|udp)(6?)");
+
+    // States
+    private static final int CONNECTED = 1;
+    private static final int UNCONNECTED = 7;
+    private static final int LISTENS = 10;
+
+    private SocketTables() {}
+
+    /// What a process reads at a path; null if that is no such table.
+    static @Nullable String text(LinuxProcess reader, String path) {
+        Matcher table = TABLE.matcher(path);
+        if (!table.matches()) {
+            return null;
+        }
+        int type = table.group(1).equals("tcp") ? Socket.STREAM : Socket.DATAGRAM;
+        int family = table.group(2).isEmpty() ? SocketName.INTERNET : SocketName.INTERNET_6;
+        int user = reader.users().seen((int) Linux.call(SystemCall.GETUID, 0, 0, 0));
+        StringBuilder text = new StringBuilder(head(family));
+        int rows = 0;
+        for (Socket each : MachineState.of(reader.program.host).openSockets()) {
+            if (each.type() == type && each.family() == family && isListed(each)) {
+                text.append(row(rows++, each, user));
+            }
+        }
+        return text.toString();
+    }
+
+    private static String head(int family) {
+        boolean isLong = family == SocketName.INTERNET_6;
+        return "  sl  local_address %s   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n"
+                .formatted(isLong ? "remote_address" : "rem_address");
+    }
+
+    private static boolean isListed(Socket socket) {
+        return socket.type() == Socket.DATAGRAM ? socket.hasPort() : state(socket) != UNCONNECTED;
+    }
+
+    private static int state(Socket socket) {
+        if (socket.isListening()) {
+            return LISTENS;
+        }
+        return socket.remoteName() == null ? UNCONNECTED : CONNECTED;
+    }
+
+    private static String row(int number, Socket socket, int user) {
+        byte[] remote = socket.remoteName();
+        return String.format(
+                Locale.ROOT,
+                "%4d: %s %s %02X 00000000:%08X 00:00000000 00000000 %5d        0 %d 1 0000000000000000 100 0 0 10 0\n",
+                number,
+                address(socket.localName()),
+                address(remote == null ? SocketName.of(socket.family(), null) : remote),
+                state(socket),
+                socket.available(),
+                user,
+                socket.inode());
+    }
+
+    /// The address stands as numbers of four bytes each, as the processor reads them.
+    private static String address(byte[] name) {
+        ByteBuffer words = ByteBuffer.wrap(name).order(ByteOrder.LITTLE_ENDIAN);
+        boolean isLong = name[0] == SocketName.INTERNET_6;
+        StringBuilder text = new StringBuilder();
+        for (int at = isLong ? 8 : 4; at < (isLong ? 24 : 8); at += Integer.BYTES) {
+            text.append(String.format(Locale.ROOT, "%08X", words.getInt(at)));
+        }
+        return text + String.format(Locale.ROOT, ":%04X", SocketName.internet(name).getPort());
+    }
+}
