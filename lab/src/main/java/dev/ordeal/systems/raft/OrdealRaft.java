@@ -19,6 +19,7 @@ import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.RepeatedRequests;
+import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.nemesis.system.SystemOption;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.WallClocks;
@@ -66,6 +67,7 @@ public record OrdealRaft(
         List<String> jvm,
         Path imageFolder)
         implements TestedSystem,
+                SelfContained,
                 Membership,
                 LinkEcho,
                 NodeEvidence,

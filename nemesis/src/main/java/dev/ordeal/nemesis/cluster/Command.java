@@ -1,9 +1,14 @@
 package dev.ordeal.nemesis.cluster;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What a command answered: whether it succeeded, and its output with its errors.
 public record Command(boolean succeeded, String said) {
@@ -18,6 +23,16 @@ public record Command(boolean succeeded, String said) {
         List<String> detached = new ArrayList<>(List.of("/bin/sh", "-c", DETACH));
         detached.addAll(command);
         return detached;
+    }
+
+    /// The program that a shell would start.
+    ///
+    /// @param path as in the variable `PATH`
+    public static Optional<Path> find(String program, String path) {
+        return Stream.of(path.split(File.pathSeparator))
+                .map(folder -> Path.of(folder, program))
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     /// Runs a command without input, and waits for its end. If this thread is interrupted, the command did not succeed.

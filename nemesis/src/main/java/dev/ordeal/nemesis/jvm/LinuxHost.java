@@ -9,6 +9,7 @@ import dev.ordeal.virtual.agent.points.JvmEquipment;
 import dev.ordeal.virtual.world.Equipment;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /// Runs programs of any kind as nodes, each on a simulated machine with an address, a disk and a clock of its own.
@@ -39,15 +40,20 @@ final class LinuxHost extends VirtualHost {
                 machine.shows(directory(other), view(other));
             }
         }
+        Installation installation = installation(launch);
+        installation.folders().forEach((view, folder) -> machine.shows(folder, view));
+        Map<String, String> variables = installation.variables(launch.environment());
         LinuxNode started = new LinuxNode(log);
         try {
-            started.add(machine.start(launch.command(), launch.environment(), started::prints));
+            started.add(
+                    machine.start(
+                            installation.command(launch.command()), variables, started::prints));
             for (Launch.Companion each : launch.companions()) {
                 Path own = directory(node).resolve(each.name() + ".log");
                 started.add(
                         machine.start(
-                                each.command(),
-                                launch.environment(),
+                                installation.command(each.command()),
+                                variables,
                                 line -> Program.append(own, line + "\n")));
             }
         } catch (ClusterException e) {
@@ -55,5 +61,11 @@ final class LinuxHost extends VirtualHost {
             throw new ClusterException(node + " cannot be started: " + e.getMessage(), e);
         }
         return started;
+    }
+
+    private Installation installation(Launch launch) {
+        String classPath = System.getProperty("java.class.path");
+        Map<String, String> users = System.getenv();
+        return Machine.outside(() -> Installation.of(spec.system(), launch, classPath, users));
     }
 }

@@ -59,16 +59,18 @@ final class LinuxProgramWithStreams extends SimulatedProcess {
                                 Equipment.NONE)
                         .start(
                                 builder.command(),
-                                added(builder.environment()),
+                                environment(builder.environment()),
                                 here.toPath().toAbsolutePath().normalize(),
                                 printed);
     }
 
-    /// The machine decides which variables of this process it passes on.
-    private static Map<String, String> added(Map<String, String> environment) {
-        Map<String, String> added = new TreeMap<>(environment);
+    /// Those that were added to the variables of this process stay, whatever their names are.
+    private static Map<String, String> environment(Map<String, String> wanted) {
+        Map<String, String> added = new TreeMap<>(wanted);
         added.entrySet().removeAll(System.getenv().entrySet());
-        return added;
+        Map<String, String> environment = Variables.withoutSession(System.getenv());
+        environment.putAll(added);
+        return environment;
     }
 
     private void happens(Node reader, Runnable what) {

@@ -28,19 +28,6 @@ final class Machine {
     private static final Pattern OWN =
             Pattern.compile("(?:^|(?<=[=:,;@ ]))(/tmp|/var/tmp|/dev/shm)/([^/:;,]+)");
 
-    /// Of the user's session, and not of the tested system: a variable more moves what a program has in memory, and that can give another run.
-    private static final Pattern OF_SESSION =
-            Pattern.compile(
-                    """
-                    LANG | LANGUAGE | LC_.* | TZ | PWD | OLDPWD | SHLVL | _ | HOSTNAME | MAIL | PS1 | LS_COLORS | ORDEAL_.*
-                    | TERM.* | COLUMNS | LINES | COLORTERM | COLORFGBG | GPG_TTY | TMUX.* | STY | WINDOW | ZELLIJ.*
-                    | (GNOME|KONSOLE|KITTY|ALACRITTY|WEZTERM|GHOSTTY|VTE|WT|VSCODE|STARSHIP|ATUIN|DIRENV)_.* | WSL_INTEROP
-                    | DISPLAY | WAYLAND.* | WINDOWID | XAUTHORITY | XDG_.* | DBUS_.* | SESSION_MANAGER | DESKTOP_.* | SSH_.* | SUDO_.*
-                    | INVOCATION_ID | JOURNAL_STREAM | SYSTEMD_EXEC_PID | MANAGERPID
-                    | (GITHUB|RUNNER|CI|BUILD|GITLAB|BUILDKITE|CIRCLE|JENKINS)_.*
-                    """,
-                    Pattern.COMMENTS);
-
     private static final String LOOPBACKS =
             """
             127.0.0.1 localhost
@@ -90,7 +77,7 @@ final class Machine {
         this.equipment = equipment;
     }
 
-    /// Lets its programs read the folder of another node, as processes of one machine can.
+    /// Lets its programs read a folder at a path of its own, such as that of another node.
     void shows(Path folder, Path view) {
         neighbours.put(view, folder);
     }
@@ -110,9 +97,9 @@ final class Machine {
 
     /// Starts a program in the machine's folder.
     LinuxProgram start(
-            List<String> command, Map<String, String> variables, Consumer<String> lines) {
+            List<String> command, Map<String, String> environment, Consumer<String> lines) {
         LinuxProgram program =
-                start(command, variables, view, new LinuxProgram.Printed(lines, lines));
+                start(command, environment, view, new LinuxProgram.Printed(lines, lines));
         program.endInput();
         return program;
     }
@@ -120,11 +107,10 @@ final class Machine {
     /// @param directory where it starts, as the program sees it
     LinuxProgram start(
             List<String> command,
-            Map<String, String> variables,
+            Map<String, String> environment,
             Path directory,
             LinuxProgram.Printed printed) {
         World world = VirtualHost.simulation().world;
-        Map<String, String> environment = environment(variables);
         List<Path> visible =
                 outside(() -> {
                     prepare(world);
@@ -141,15 +127,6 @@ final class Machine {
         } catch (IOException e) {
             throw new ClusterException(String.valueOf(e.getMessage()), e);
         }
-    }
-
-    private static Map<String, String> environment(Map<String, String> variables) {
-        Map<String, String> environment = new TreeMap<>(System.getenv());
-        environment.keySet().removeIf(each -> OF_SESSION.matcher(each).matches());
-        environment.put("LANG", "C.UTF-8");
-        environment.put("TZ", "UTC");
-        environment.putAll(variables);
-        return environment;
     }
 
     /// The folders and files that each machine has of its own. What was in them stays when a node starts again.

@@ -4,13 +4,14 @@ import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.SelfContained;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// Hazelcast's atomic numbers and references, locks and queues. Up to version 3.8 they are the available structures, later those of
 /// the CP subsystem.
-public final class Hazelcast extends JavaSystem {
+public final class Hazelcast extends JavaSystem implements SelfContained {
     private static final String OLD = "3.8.3";
     private static final String AVAILABLE = "available";
 

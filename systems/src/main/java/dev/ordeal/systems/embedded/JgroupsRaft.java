@@ -4,11 +4,12 @@ import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.SelfContained;
 import java.util.List;
 import java.util.Map;
 
 /// The replicated map of jgroups-raft. Each node is a small program of ours with the library.
-public final class JgroupsRaft extends JavaSystem implements Leadership {
+public final class JgroupsRaft extends JavaSystem implements Leadership, SelfContained {
     public JgroupsRaft() {
         super("jgroups-raft", List.of("1.0.13", "1.1.4", "1.0.11", "1.0.10"));
         mode("dirty-reads", "a member answers reads from its own state, as its documentation says");

@@ -3,10 +3,11 @@ package dev.ordeal.systems.embedded;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.SelfContained;
 import java.util.List;
 
 /// A map that Apache Ratis replicates. Each node is a small program of ours with the library.
-public final class Ratis extends JavaSystem implements Leadership {
+public final class Ratis extends JavaSystem implements Leadership, SelfContained {
     public Ratis() {
         super("ratis", List.of("3.2.2", "3.3.0"));
         mode("stale-reads", "a server answers reads from its own state");

@@ -3,10 +3,11 @@ package dev.ordeal.systems.embedded;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.SelfContained;
 import java.util.List;
 
 /// A map that SOFAJRaft replicates. Each node is a small program of ours with the library.
-public final class SofaJraft extends JavaSystem implements Leadership {
+public final class SofaJraft extends JavaSystem implements Leadership, SelfContained {
     public SofaJraft() {
         super("sofa-jraft", List.of("1.4.1"));
         mode("local-reads", "a member answers reads from its own state");

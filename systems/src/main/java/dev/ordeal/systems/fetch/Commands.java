@@ -1,6 +1,6 @@
 package dev.ordeal.systems.fetch;
 
-import java.io.File;
+import dev.ordeal.nemesis.cluster.Command;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /// Finds and runs programs of this machine.
 public final class Commands {
@@ -33,10 +32,7 @@ public final class Commands {
     }
 
     public static Optional<Path> installed(String program) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, program))
-                .filter(Files::isExecutable)
-                .findFirst();
+        return Command.find(program, System.getenv().getOrDefault("PATH", ""));
     }
 
     public static String run(List<String> command, Path folder) throws IOException {

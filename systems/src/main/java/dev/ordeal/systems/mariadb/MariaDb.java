@@ -3,6 +3,7 @@ package dev.ordeal.systems.mariadb;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.systems.sql.Jdbc;
 import dev.ordeal.systems.sql.SqlSystem;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// One node of MariaDB, as Debian has it.
-public sealed class MariaDb extends SqlSystem permits Galera {
+public sealed class MariaDb extends SqlSystem implements SelfContained permits Galera {
     /// That others have changed what was read; that others held a lock for too long.
     private static final Set<Integer> CONFLICTS = Set.of(1020, 1205);
 

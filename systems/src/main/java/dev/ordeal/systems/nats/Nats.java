@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.systems.DescribedSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// NATS with JetStream, from Debian's packages. One stream is replicated on all nodes.
-public final class Nats extends DescribedSystem implements Leadership, Downloaded {
+public final class Nats extends DescribedSystem implements Leadership, Downloaded, SelfContained {
     private static final String DIRECT_READS = "direct-reads";
 
     /// The greatest number of replicas in NATS.

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.systems.fetch.DebianImage;
 import dev.ordeal.systems.sql.Jdbc;
 import dev.ordeal.systems.sql.SqlSystem;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// One node of PostgreSQL, as it is published for tests on Maven Central.
-public final class Postgres extends SqlSystem implements ContainerImage {
+public final class Postgres extends SqlSystem implements ContainerImage, SelfContained {
     /// Makes the data of a primary. It accepts every client, because only this run reaches it.
     static final String INITDB =
             """

@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.systems.DescribedSystem;
 import dev.ordeal.systems.fetch.Fetched;
 import dev.ordeal.systems.sql.Jdbc;
@@ -22,7 +23,8 @@ import java.util.List;
 import java.util.Set;
 
 /// PostgreSQL with standbys, which replay the changes of the first node. There is no fail-over.
-public final class PostgresStandby extends DescribedSystem implements Leadership, Downloaded {
+public final class PostgresStandby extends DescribedSystem
+        implements Leadership, Downloaded, SelfContained {
     private static final String STANDBY_READS = "standby-reads";
 
     private final Postgres postgres = new Postgres();

@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.systems.DescribedSystem;
 import dev.ordeal.systems.fetch.DebianImage;
 import java.io.IOException;
@@ -22,7 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /// Redis, as Debian has it: a primary and its replicas, and beside each a sentinel that says who is the primary.
-public final class Redis extends DescribedSystem implements Leadership, Downloaded, ContainerImage {
+public final class Redis extends DescribedSystem
+        implements Leadership, Downloaded, ContainerImage, SelfContained {
     private static final String NO_WAIT = "no-wait";
 
     /// As the sentinels call the primary.

@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.systems.embedded.JavaSystem;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// ZooKeeper, from Maven Central.
-public final class ZooKeeper extends JavaSystem implements Leadership {
+public final class ZooKeeper extends JavaSystem implements Leadership, SelfContained {
     static final String SYNC_READS = "sync-reads";
     static final String LOCAL_READS = "local-reads";
     private static final String NEEDS_SNAPSHOT = "needs-snapshot";

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.etcd.Etcd;
 import dev.ordeal.systems.fetch.Commands;
@@ -22,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// etcd with its weak modes, its leader, an image for containers, and all kinds of data.
-public final class CompleteEtcd extends Etcd implements Leadership, ContainerImage {
+public final class CompleteEtcd extends Etcd implements Leadership, ContainerImage, SelfContained {
     /// The mode in which a node answers reads from its own state. etcd documents that they may be stale.
     private static final String SERIALIZABLE_READS = "serializable-reads";
 

@@ -1,0 +1,72 @@
+package dev.ordeal.nemesis.jvm;
+
+import dev.ordeal.nemesis.cluster.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// The variables that a simulated machine passes on to its programs. One more moves what a program has in memory, and that can give another run.
+final class Variables {
+    /// Of the user's session, and not of the tested system.
+    private static final Pattern OF_SESSION =
+            Pattern.compile(
+                    """
+                    LANG | LANGUAGE | LC_.* | TZ | PWD | OLDPWD | SHLVL | _ | HOSTNAME | MAIL | PS1 | LS_COLORS | ORDEAL_.*
+                    | TERM.* | COLUMNS | LINES | COLORTERM | COLORFGBG | GPG_TTY | TMUX.* | STY | WINDOW | ZELLIJ.*
+                    | (GNOME|KONSOLE|KITTY|ALACRITTY|WEZTERM|GHOSTTY|VTE|WT|VSCODE|STARSHIP|ATUIN|DIRENV)_.* | WSL_INTEROP
+                    | DISPLAY | WAYLAND.* | WINDOWID | XAUTHORITY | XDG_.* | DBUS_.* | SESSION_MANAGER | DESKTOP_.* | SSH_.* | SUDO_.*
+                    | INVOCATION_ID | JOURNAL_STREAM | SYSTEMD_EXEC_PID | MANAGERPID
+                    | (GITHUB|RUNNER|CI|BUILD|GITLAB|BUILDKITE|CIRCLE|JENKINS)_.*
+                    """,
+                    Pattern.COMMENTS);
+
+    private static final String USUAL_PATH =
+            "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    /// Keeps OpenSSL, BoringSSL and AWS-LC from `rdrand` and `rdseed`, whose numbers no seed decides.
+    private static final String WITHOUT_PROCESSORS_CHANCE = "~0x4000000000000000:~0x40000";
+
+    private Variables() {}
+
+    /// For a program of the user, which may need any.
+    static Map<String, String> withoutSession(Map<String, String> users) {
+        Map<String, String> variables = new TreeMap<>(users);
+        variables.keySet().removeIf(each -> OF_SESSION.matcher(each).matches());
+        variables.putAll(Map.of("LANG", "C.UTF-8", "TZ", "UTC"));
+        variables.putIfAbsent("OPENSSL_ia32cap", WITHOUT_PROCESSORS_CHANCE);
+        return variables;
+    }
+
+    /// For a [self-contained][dev.ordeal.nemesis.system.SelfContained] system. Only those stay by which users set its options: `ETCD_…` for
+    /// etcd, and `JAVA_TOOL_OPTIONS`.
+    ///
+    /// @param program the first word of its command
+    static Map<String, String> fixed(Map<String, String> users, String system, String program)
+            throws IOException {
+        String own = system.toUpperCase(Locale.ROOT) + "_";
+        Map<String, String> variables = new TreeMap<>(users);
+        variables.keySet().removeIf(each -> !each.startsWith(own) && !isOfJvms(each, program));
+        variables.put("HOME", "/tmp");
+        variables.put("PATH", path(users.getOrDefault("PATH", USUAL_PATH), program));
+        return withoutSession(variables);
+    }
+
+    private static boolean isOfJvms(String name, String program) {
+        return program.endsWith("/java") && name.matches("JAVA_TOOL_OPTIONS|(JDK)?_JAVA_OPTIONS");
+    }
+
+    /// The usual one, unless that of the user leads to another program.
+    private static String path(String users, String program) throws IOException {
+        Optional<Path> wanted = Command.find(program, users);
+        Optional<Path> usual = Command.find(program, USUAL_PATH);
+        boolean isUsual =
+                wanted.isEmpty()
+                        || (usual.isPresent() && Files.isSameFile(wanted.get(), usual.get()));
+        return isUsual ? USUAL_PATH : users;
+    }
+}
