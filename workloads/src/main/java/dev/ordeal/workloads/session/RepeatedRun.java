@@ -9,8 +9,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Carries out a run of a [SimulatedJvm] again, in other JVMs, and compares.
@@ -19,17 +19,17 @@ record RepeatedRun(
     private static final String UNREPEATED = "unrepeated.jsonl";
 
     /// Why the same seed gave another run; empty if it gave the same one.
-    Optional<String> difference(RunDirectory directory, List<String> options) {
+    Optional<String> difference(RunDirectory directory, Supplier<SimulatedJvm> newJvms) {
         Path folder = directory.path().resolve("again");
         try {
             Files.createDirectories(folder);
-            if (isSame(directory, folder, options, null)) {
+            if (isSame(directory, folder, newJvms, null)) {
                 return Optional.empty();
             }
             Path one = folder.resolve("steps-1.txt");
             Path other = folder.resolve("steps-2.txt");
-            boolean isSecondSame = isSame(directory, folder, options, one);
-            if (isSame(directory, folder, options, other) && isSecondSame) {
+            boolean isSecondSame = isSame(directory, folder, newJvms, one);
+            if (isSame(directory, folder, newJvms, other) && isSecondSame) {
                 return Optional.empty(); // The first repetition was the exception.
             }
             String difference =
@@ -47,17 +47,16 @@ record RepeatedRun(
 
     /// Carries out the run once more, in a folder.
     private boolean isSame(
-            RunDirectory directory, Path folder, List<String> options, @Nullable Path steps)
+            RunDirectory directory,
+            Path folder,
+            Supplier<SimulatedJvm> newJvms,
+            @Nullable Path steps)
             throws IOException {
         RunDirectory again = new RunDirectory(folder);
-        try (SimulatedJvm jvm = SimulatedJvm.start(options)) {
+        try (SimulatedJvm jvm = newJvms.get()) {
             return jvm.run(scenario, startTimeout, again, steps).equals(first)
                     && Files.mismatch(directory.history(), again.history()) < 0;
         }
-    }
-
-    static boolean isSetAside(RunDirectory directory) {
-        return Files.exists(directory.path().resolve(UNREPEATED));
     }
 
     /// Leaves nothing to judge but the reason. The history stays beside it, for whoever looks for what decided.

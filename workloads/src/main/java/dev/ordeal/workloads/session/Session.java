@@ -291,7 +291,11 @@ public final class Session {
         enter(jvm::kill);
         try {
             SimulatedJvm.Outcome outcome = jvm.run(possible, startTimeout, directory, null);
-            jvm.release();
+            if (endWith(null)) {
+                jvm.close(); // It may have been killed since.
+            } else {
+                jvm.release();
+            }
             noteChangedFiles(possible.spec());
             return new RepeatedRun(possible, startTimeout, outcome, isNew);
         } catch (ClusterException e) {
@@ -320,35 +324,51 @@ public final class Session {
 
     /// A violation in virtual time counts only if the same seed gives it again: otherwise something decided that no seed does.
     private JudgedRun confirmed(JudgedRun judged) {
+        if (!isViolated(judged) || !scenario.spec().cluster().isVirtual()) {
+            return judged;
+        }
+        Optional<String> doubt = doubt(judged);
+        if (doubt.isEmpty()) {
+            return judged;
+        }
         RepeatedRun run = inJvm;
-        if (judged.exitCode() != ExitCode.VIOLATED.number()
-                || !scenario.spec().cluster().isVirtual()) {
-            return judged;
-        }
-        if (run == null) {
-            RepeatedRun.setAside(
-                    directory,
-                    "interrupted before this violation could be repeated: "
-                            + judged.judgement().verdict().sentence());
-            return judge();
-        }
-        List<String> options = options();
-        Optional<String> difference = run.difference(directory, options);
-        if (difference.isEmpty()) {
-            return judged;
-        }
-        if (!run.isInNewJvm()) {
+        if (run != null && !run.isInNewJvm() && !endWith(null)) {
             // Earlier runs in the JVM decided, which no seed repeats: a run in a new one may.
-            inJvm = runIn(SimulatedJvm.start(options), run.scenario());
+            inJvm = runIn(SimulatedJvm.start(options()), run.scenario());
             RecordDigests.write(directory);
-            JudgedRun again = confirmed(judge());
-            if (again.exitCode() == ExitCode.VIOLATED.number()
-                    || RepeatedRun.isSetAside(directory)) {
-                return again;
+            JudgedRun again = judge();
+            if (isViolated(again)) {
+                return confirmed(again);
             }
         }
-        RepeatedRun.setAside(directory, difference.get());
+        RepeatedRun.setAside(directory, doubt.get());
         return judge();
+    }
+
+    private static boolean isViolated(JudgedRun judged) {
+        return judged.exitCode() == ExitCode.VIOLATED.number();
+    }
+
+    /// Why a violation does not count; empty if it has come again.
+    private Optional<String> doubt(JudgedRun judged) {
+        try {
+            if (inJvm != null && !endWith(null)) {
+                return inJvm.difference(directory, this::newJvm);
+            }
+        } catch (ClusterException e) {
+            if (!endWith(null)) {
+                throw e;
+            }
+        }
+        String sentence = judged.judgement().verdict().sentence();
+        return Optional.of("interrupted before this violation could be repeated: " + sentence);
+    }
+
+    /// An interrupt ends it.
+    private SimulatedJvm newJvm() {
+        SimulatedJvm jvm = SimulatedJvm.start(options());
+        enter(jvm::kill);
+        return jvm;
     }
 
     /// Judges the record. After an interrupt it takes seconds, so that a large record may be undecided; `check` judges it again.
