@@ -148,6 +148,18 @@ static void awaited_in_a_loop(void) {
   puts("all begun");
 }
 
+static void *begins_later(void *nothing) {
+  usleep(10000);
+  return begins(nothing);
+}
+
+// As MongoDB waits for the end of an election.
+static void awaited_in_a_loop_that_counts(void) {
+  start(begins_later);
+  for (volatile long rounds = 0; !begun; rounds++) {}
+  puts("begun");
+}
+
 int main(int count, char **arguments) {
   sem_init(&event, 0, 0);
 #define WAY(name) if (strcmp(arguments[1], #name) == 0) name()
@@ -160,4 +172,5 @@ int main(int count, char **arguments) {
   WAY(robust_lock);
   WAY(any_thread);
   WAY(awaited_in_a_loop);
+  WAY(awaited_in_a_loop_that_counts);
 }

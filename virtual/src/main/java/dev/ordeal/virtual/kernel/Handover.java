@@ -80,7 +80,7 @@ final class Handover {
                 silence = silence == null ? new Silence(thread) : silence;
                 silence.lasts();
                 if (silence.maySpin()) {
-                    if (spins(thread, silence.isLong())) {
+                    if (spins(thread, silence)) {
                         return false;
                     }
                     silence.computes();
@@ -97,9 +97,7 @@ final class Handover {
     }
 
     /// Whether a thread waits for another one in a loop without calls. Then the others go on, and it looks again later.
-    ///
-    /// @param inAnyLoop whether it is worth the search also in a loop that does not [say that it waits][Spin#pauses]
-    private boolean spins(LinuxThread thread, boolean inAnyLoop) {
+    private boolean spins(LinuxThread thread, Silence silence) {
         if (!Tracer.seize(thread.id)) {
             return false;
         }
@@ -115,11 +113,17 @@ final class Handover {
         boolean isInLoop =
                 Tracer.stoppedAtEvent()
                         && Registers.get(thread.id, Registers.CALL) < 0
-                        && (inAnyLoop || Spin.pauses(thread));
-        Spin spin = isInLoop ? Spin.of(thread) : null;
+                        && (silence.isLong() || Spin.pauses(thread));
+        Spin spin = isInLoop ? Spin.of(thread, silence.isVeryLong()) : null;
         if (spin == null) {
             Tracer.letGoWithSignal(thread.id);
             return false;
+        }
+        if (spin.kind == Spin.Kind.COUNTS) {
+            thread.countingSpins++;
+            program.says(
+                    thread
+                            + " loops without a system call, so others go on. What it counts meanwhile may differ between runs");
         }
         thread.spin = spin;
         thread.looksAgainIn(spin.pauseNanos());

@@ -61,6 +61,9 @@ final class LinuxThread extends Strand {
     /// While it waits for another thread without a call.
     @Nullable Spin spin;
 
+    /// How often it was held in a loop that counts, since its last call.
+    int countingSpins;
+
     /// Whether Go has sent it a signal that it has not got yet.
     boolean isToBePreempted;
 
@@ -135,6 +138,7 @@ final class LinuxThread extends Strand {
         late = false;
         waitsForDisk = false;
         transferred = 0;
+        countingSpins = 0;
         deadline = NEVER;
     }
 

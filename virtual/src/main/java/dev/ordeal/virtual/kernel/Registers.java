@@ -34,6 +34,14 @@ final class Registers {
         long unused = Linux.call(SystemCall.PTRACE, SET, thread, register, value);
     }
 
+    /// Of [#all], those that say where a thread is in its program.
+    static byte[] place(byte[] all) {
+        byte[] place = new byte[2 * Long.BYTES];
+        System.arraycopy(all, NEXT_INSTRUCTION, place, 0, Long.BYTES);
+        System.arraycopy(all, STACK_POINTER, place, Long.BYTES, Long.BYTES);
+        return place;
+    }
+
     static byte[] all(int thread) {
         long unused = Linux.call(SystemCall.PTRACE, GET_GENERAL, thread, 0, VALUES.address);
         long floating = VALUES.address + GENERAL_BYTES;

@@ -2,7 +2,11 @@ package dev.ordeal.virtual.kernel;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// The registers of a thread after each instruction, and whether they go round. It is not enough that they come back at one place: an
 /// interpreter that counts has its counter in memory most of the time.
@@ -29,8 +33,15 @@ final class Rounds {
         return !steps.isEmpty() && 2 * repeated.getLast() >= steps.size() + MORE_STEPS;
     }
 
-    /// The same step of the round, wherever it was entered.
-    byte[] least() {
-        return steps.stream().min(Arrays::compare).orElseThrow();
+    /// The number of steps in a round.
+    int length() {
+        return steps.size() - repeated.getLast();
+    }
+
+    /// The same step of the round, wherever it was entered: the least of those that are rarest in it.
+    byte[] place() {
+        SortedMap<byte[], Integer> counts = new TreeMap<>(Arrays::compare);
+        steps.subList(0, length()).forEach(step -> counts.merge(step, 1, Integer::sum));
+        return Collections.min(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 }

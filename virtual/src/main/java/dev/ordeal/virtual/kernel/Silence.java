@@ -8,6 +8,7 @@ final class Silence {
     private static final long SECOND = 1_000_000_000;
     private static final int SECONDS_BETWEEN_WORDS = 10;
     private static final int MOST_SECONDS = 120;
+    private static final int MOST_COUNTING_SPINS = 20;
 
     private final LinuxThread thread;
     private final long workedBefore;
@@ -51,6 +52,12 @@ final class Silence {
     /// Whether it has worked for so long that a close look is cheap beside that.
     boolean isLong() {
         return worked > suspectAt;
+    }
+
+    /// Whether it has worked for longer than nearly any work takes. A loop that has outlasted many turns of the others is endless, and is
+    /// left to be killed.
+    boolean isVeryLong() {
+        return worked > 5 * SECOND && thread.countingSpins < MOST_COUNTING_SPINS;
     }
 
     /// It was looked at, and does not spin.

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// A thread that waits for another one without a system call: it goes round in a loop until the other has changed something in memory. It
-/// is known by its registers, which [go round][Rounds]. Wherever it was stopped, it is left at the place of the round where they are least, so that
-/// runs do not differ by it. It goes one round further now and then, until it leaves the loop.
+/// is known by its registers, which [go round][Rounds]. Wherever it was stopped, it is left at the same place of the round, so that runs do not
+/// differ by it. It goes one round further now and then, until it leaves the loop.
 final class Spin {
     private static final int ONE_INSTRUCTION = 9;
     private static final byte PUSH_FLAGS = (byte) 0x9c;
@@ -15,18 +15,41 @@ final class Spin {
     private static final int MOST_INSTRUCTIONS = 20_000;
 
     private static final long FIRST_PAUSE = 20_000;
-    private static final long LONGEST_PAUSE = 1_000_000;
 
+    /// What comes back in each round.
+    enum Kind {
+        /// All registers.
+        STILL(1_000_000, Long.MAX_VALUE),
+
+        /// Only the instructions, as in a loop that counts its rounds. Long work looks the same, so it runs freely again after a while.
+        COUNTS(64_000_000, 1_000_000_000);
+
+        private final long longestPause;
+        private final long mostNanos;
+
+        Kind(long longestPause, long mostNanos) {
+            this.longestPause = longestPause;
+            this.mostNanos = mostNanos;
+        }
+
+        private byte[] step(byte[] registers) {
+            return this == STILL ? registers : Registers.place(registers);
+        }
+    }
+
+    final Kind kind;
     private final byte[] place;
 
-    /// Of a round. A thread that is not back at its place by then has left the loop.
+    /// A thread that is not back at its place by then has left the loop.
     private final int mostInstructions;
 
     private long pause = FIRST_PAUSE;
+    private long paused;
 
-    private Spin(byte[] place, int mostInstructions) {
-        this.place = place;
-        this.mostInstructions = mostInstructions;
+    private Spin(Kind kind, Rounds rounds) {
+        this.kind = kind;
+        place = rounds.place();
+        mostInstructions = 4 * rounds.length() + 128;
     }
 
     /// Whether a stopped thread is near the instruction `pause`, by which loops tell the processor that they wait.
@@ -45,29 +68,37 @@ final class Spin {
     }
 
     /// Looks whether a thread that the [Tracer] has stopped goes round.
-    static @Nullable Spin of(LinuxThread thread) {
-        Rounds rounds = new Rounds();
+    ///
+    /// @param mayCount whether a loop that [counts][Kind#COUNTS] is taken for one that waits
+    static @Nullable Spin of(LinuxThread thread, boolean mayCount) {
+        Rounds states = new Rounds();
+        Rounds places = new Rounds();
         byte[] now = registers(thread);
         for (int i = 0; now != null && i < MOST_INSTRUCTIONS; i++) {
-            rounds.add(now);
-            if (rounds.repeat()) {
-                Spin spin = new Spin(rounds.least(), 2 * i);
-                return spin.goesRound(thread) ? spin : null;
+            states.add(now);
+            places.add(Kind.COUNTS.step(now));
+            if (states.repeat()) {
+                return atItsPlace(thread, new Spin(Kind.STILL, states));
             }
             now = next(thread);
         }
-        return null;
+        boolean counts = mayCount && now != null && places.repeat();
+        return counts ? atItsPlace(thread, new Spin(Kind.COUNTS, places)) : null;
+    }
+
+    private static @Nullable Spin atItsPlace(LinuxThread thread, Spin spin) {
+        return spin.goesRound(thread) ? spin : null;
     }
 
     /// Lets it go to its place in the round.
     ///
-    /// @return false if it has left the loop
+    /// @return false if it has left the loop, or is to run freely
     boolean goesRound(LinuxThread thread) {
         byte[] now = registers(thread);
         for (int i = 0; now != null && i < mostInstructions; i++) {
             now = next(thread);
-            if (Arrays.equals(now, place)) {
-                return true;
+            if (now != null && Arrays.equals(kind.step(now), place)) {
+                return paused <= kind.mostNanos;
             }
         }
         return false;
@@ -76,7 +107,8 @@ final class Spin {
     /// How long the others go on until it looks again.
     long pauseNanos() {
         long nanos = pause;
-        pause = Math.min(2 * pause, LONGEST_PAUSE);
+        pause = Math.min(2 * pause, kind.longestPause);
+        paused += nanos;
         return nanos;
     }
 

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,16 @@ final class EndsIT {
         } catch (IOException e) {
             abort("no compiler of C is installed");
         }
+    }
+
+    @Test
+    void aLoopThatCountsLetsOthersGoOnAndIsNamed() throws IOException, InterruptedException {
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        machines.run(machines.start("one", List.of(program(), "awaited_in_a_loop_that_counts")));
+
+        assertThat(machines.printed)
+                .anyMatch(line -> line.contains("loops without a system call, so others go on"))
+                .endsWith("begun");
     }
 
     @ParameterizedTest

@@ -14,7 +14,7 @@ final class RoundsTest {
         for (int step = 0; step < 1_000; step++) {
             rounds.add(ByteBuffer.allocate(4).putInt(register.applyAsInt(step)).array());
             if (rounds.repeat()) {
-                return OptionalInt.of(ByteBuffer.wrap(rounds.least()).getInt());
+                return OptionalInt.of(ByteBuffer.wrap(rounds.place()).getInt());
             }
         }
         return OptionalInt.empty();
@@ -27,6 +27,13 @@ final class RoundsTest {
             int first = entry;
             assertThat(place(step -> round[(first + step) % round.length])).hasValue(3);
         }
+    }
+
+    /// A function that is called twice in a round would leave it open where the thread goes on.
+    @Test
+    void thePlaceIsOneThatComesOnceInARound() {
+        int[] round = {1, 8, 1, 7};
+        assertThat(place(step -> round[step % round.length])).hasValue(7);
     }
 
     @Test
