@@ -222,7 +222,7 @@ public final class RealBugs {
                                     "https://github.com/nats-io/nats-architecture-and-design/blob/main/adr/ADR-31.md",
                                     NATS.of("nats:direct-reads"),
                                     NATS)
-                            .bySeedOfPrograms(1, "partition", Duration.ofSeconds(5)),
+                            .bySeedOfPrograms(2, "partition", Duration.ofSeconds(5)),
                     new RealBug(
                                     "nats-power",
                                     "a stream is gone after all its servers have lost their power",
