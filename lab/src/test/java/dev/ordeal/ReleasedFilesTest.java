@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,7 +61,7 @@ final class ReleasedFilesTest {
 
     /// The plans have a strike for each variant of each fault of their time, with the chosen nodes.
     @ParameterizedTest
-    @CsvSource({"1741c1c, 37, 37", "a182eaa1, 43, 37"})
+    @CsvSource({"1741c1c, 37, 37", "a182eaa1, 43, 37", "e6e91d45, 50, 45"})
     void opensPlansWithEveryFault(String release, int strikes, int resolved) throws IOException {
         Scenario scenario =
                 PlanJson.read(Files.readString(FILES.resolve(release).resolve("plan.json")));
@@ -77,7 +76,8 @@ final class ReleasedFilesTest {
     @CsvSource({
         "1741c1c, linearizable register, stale read of k1",
         "a182eaa1, invariants, reads wait for a quorum",
-        "437e636e, declared-lists, second declaration"
+        "437e636e, declared-lists, second declaration",
+        "e6e91d45, invariants, reads wait for a quorum"
     })
     void judgesVerifiesAndRepeatsRecords(String release, String check, String sentence)
             throws IOException {
@@ -92,12 +92,30 @@ final class ReleasedFilesTest {
         assertThat(out.toString()).contains("VIOLATED");
     }
 
+    /// [ReleasedPlansIT] replays them.
+    @ParameterizedTest
+    @CsvSource({
+        "virtual, 1, stale read of k1",
+        "one-jvm, 1, stale read of k1",
+        "virtual-power, 0, 36 operations on 1 key are linearizable"
+    })
+    void judgesAndVerifiesRecordsOfVirtualTime(String run, int exitCode, String sentence)
+            throws IOException {
+        String record = copy("e6e91d45/programs/" + run).toString();
+        assertThat(ordeal("verify", record)).as("%s", out).isZero();
+        out.getBuffer().setLength(0);
+        assertThat(ordeal("check", record)).as("%s", out).isEqualTo(exitCode);
+        assertThat(out.toString()).contains(sentence);
+        assertThat(ordeal("timing", record)).isZero();
+    }
+
     /// The builds name the same violation in different ways.
     @ParameterizedTest
     @CsvSource({
         "a182eaa1/night, registers, register, local-read, bae40285db",
         "a182eaa1/lists, lists, sus, second-declaration, 301f71953d",
-        "437e636e/lists, lists, sus, second-declaration, b29cd4df52"
+        "437e636e/lists, lists, sus, second-declaration, b29cd4df52",
+        "e6e91d45/night, registers, register, local-read, bae40285db"
     })
     void nightsKeepWhatIsKnown(
             String night, String campaign, String workload, String bug, String signature)
@@ -125,17 +143,27 @@ final class ReleasedFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"template", "running", "composed"})
-    void opensDescriptionsOfSystems(String name) {
-        TestedSystem system =
-                Systems.named(FILES.resolve("a182eaa1/yaml/" + name + ".yaml").toString())
-                        .orElseThrow();
+    @CsvSource({
+        "a182eaa1, template",
+        "a182eaa1, running",
+        "a182eaa1, composed",
+        "e6e91d45, template",
+        "e6e91d45, running",
+        "e6e91d45, composed",
+        "e6e91d45, store",
+        "e6e91d45, members",
+        "e6e91d45, go-store",
+        "e6e91d45, java-store"
+    })
+    void opensDescriptionsOfSystems(String release, String name) {
+        Path description = FILES.resolve(release + "/yaml/" + name + ".yaml");
+        TestedSystem system = Systems.named(description.toString()).orElseThrow();
         assertThat(system.claims().of("register")).contains("linearizable");
     }
 
     /// Scripts use these commands and options, also the old names of some. A `=` means that the option takes a value.
     @ParameterizedTest
-    @ValueSource(strings = {"a182eaa1", "437e636e"})
+    @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45"})
     void everyCommandAndOptionIsStillThere(String release) throws IOException {
         Set<String> now = new TreeSet<>();
         addOptions(Main.commandLine(), "ordeal", now);
@@ -159,7 +187,7 @@ final class ReleasedFilesTest {
     /// Programs read what `check --json` prints. Every check has an input, and what each release printed for it: no key is gone, and
     /// what nights remember is the same.
     @ParameterizedTest
-    @ValueSource(strings = {"a182eaa1", "437e636e"})
+    @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45"})
     void printsEveryKeyOfEveryCheck(String release) throws IOException {
         Path checks = copy("checks");
         List<String> inputs = Files.readAllLines(checks.resolve("arguments.txt"));
@@ -193,10 +221,11 @@ final class ReleasedFilesTest {
         return all;
     }
 
-    @Test
-    void printsEveryKeyForARecord() throws IOException {
-        Path json = FILES.resolve("a182eaa1/json");
-        ordeal("check", copy("a182eaa1/record").toString(), "--json");
+    @ParameterizedTest
+    @ValueSource(strings = {"a182eaa1", "e6e91d45"})
+    void printsEveryKeyForARecord(String release) throws IOException {
+        Path json = FILES.resolve(release + "/json");
+        ordeal("check", copy(release + "/record").toString(), "--json");
         assertThat(keys(out.toString()))
                 .containsAll(keys(Files.readString(json.resolve("record.json"))));
     }

@@ -3,54 +3,34 @@ package dev.ordeal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import dev.ordeal.workloads.cli.Main;
-import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/// Uses a jar that an earlier release compiled, in processes of its own: one service for each port, and tests with JUnit.
+/// Uses jars that earlier releases compiled, in processes of its own: one service for each port, and tests with JUnit.
+@Tag("landing")
 @Timeout(300)
 final class ReleasedJarIT {
-    private static final Path JAR =
-            Path.of("src/test/resources/released/437e636e/pages/pages.jar").toAbsolutePath();
-
     @TempDir Path folder;
 
-    /// What a program with the classes of this build prints, and its exit code in the last line.
-    private String run(String classPath, Class<?> main, String... arguments)
-            throws IOException, InterruptedException {
-        String usual = System.getProperty("java.class.path");
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"));
-        command.add(System.getProperty("surefire.test.class.path", usual) + classPath);
-        command.add(main.getName());
-        command.addAll(List.of(arguments));
-        Process process =
-                new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        process.getOutputStream().close();
-        byte[] printed = process.getInputStream().readAllBytes();
-        return new String(printed, StandardCharsets.UTF_8) + "exit code " + process.waitFor();
+    private static Path jar(String release) {
+        return Path.of("src/test/resources/released", release, "pages/pages.jar").toAbsolutePath();
     }
 
     private String ordeal(String... arguments) throws IOException, InterruptedException {
-        List<String> all = new ArrayList<>(List.of("--plugins", JAR.toString()));
+        List<String> all = new ArrayList<>(List.of("--plugins", jar("437e636e").toString()));
         all.addAll(List.of(arguments));
-        return run("", Main.class, all.toArray(String[]::new));
+        return NewJvm.ordeal(folder, all);
     }
 
     @Test
@@ -85,13 +65,18 @@ final class ReleasedJarIT {
                 .endsWith("exit code 0");
     }
 
-    /// Both programs forget what they had acknowledged, and the page says so.
+    /// The pages name these bugs. `StoreTest` runs in real time, where the kind of violation is a matter of chance.
     @ParameterizedTest
-    @ValueSource(strings = {"MemoTest", "StoreTest"})
-    void itsTestsFindTheirBugs(String name) throws Exception {
-        assertThat(run(File.pathSeparator + JAR, Tests.class, "com.example." + name))
+    @CsvSource({
+        "437e636e, MemoTest, VIOLATED: stale read of memo",
+        "437e636e, StoreTest, VIOLATED: [a-z ]+ of k",
+        "e6e91d45, MemoTest, VIOLATED: stale read of memo",
+        "e6e91d45, VisitsTest, data race: visits of VisitsTest"
+    })
+    void itsTestsFindTheirBugs(String release, String name, String found) throws Exception {
+        assertThat(NewJvm.withJar(jar(release), folder, Tests.class, "com.example." + name))
                 .contains(" finished, failed: [")
-                .containsPattern("VIOLATED: [a-z ]+ of ")
+                .containsPattern(found)
                 .endsWith("exit code 0");
     }
 

@@ -36,7 +36,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 /// Runs the code on the pages of earlier releases, as those builds compiled it: who copied it has a jar that goes on working. `pages.jar` has
 /// the classes, and their sources are beside it.
 @ParameterizedClass
-@ValueSource(strings = {"a182eaa1", "437e636e"})
+@ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45"})
 final class ReleasedPagesTest {
     private final URLClassLoader pages;
 

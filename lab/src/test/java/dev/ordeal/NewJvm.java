@@ -1,0 +1,51 @@
+package dev.ordeal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ordeal.workloads.cli.Main;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Runs a program in a JVM that has done nothing before. The result is what it printed, and its exit code in the last line.
+public final class NewJvm {
+    /// The class path of users. With that of the tests, a seed in virtual time can give another run.
+    public static final Path ORDEAL_JAR = Path.of("target", "ordeal.jar").toAbsolutePath();
+
+    private NewJvm() {}
+
+    /// Runs a command of a user.
+    public static String ordeal(Path directory, List<String> arguments)
+            throws IOException, InterruptedException {
+        return run(directory, ORDEAL_JAR.toString(), Main.class, arguments);
+    }
+
+    /// Runs a class of the tests, with one more jar.
+    static String withJar(Path jar, Path directory, Class<?> main, String... arguments)
+            throws IOException, InterruptedException {
+        String usual = System.getProperty("java.class.path");
+        String tests = System.getProperty("surefire.test.class.path", usual);
+        return run(directory, tests + File.pathSeparator + jar, main, List.of(arguments));
+    }
+
+    private static String run(
+            Path directory, String classPath, Class<?> main, List<String> arguments)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        command.add("-Dlogback.configurationFile=logback-ordeal.xml");
+        command.addAll(List.of("-cp", classPath, main.getName()));
+        command.addAll(arguments);
+        Process process =
+                new ProcessBuilder(command)
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        process.getOutputStream().close();
+        byte[] printed = process.getInputStream().readAllBytes();
+        return new String(printed, UTF_8) + "exit code " + process.waitFor();
+    }
+}

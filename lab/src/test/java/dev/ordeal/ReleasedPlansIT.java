@@ -1,0 +1,63 @@
+package dev.ordeal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.virtual.kernel.Requirements;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Replays what an earlier release ran in virtual time, with the programs and descriptions of that release. The history may differ in
+/// its details. The operations, the strikes and the verdict stay.
+@Tag("landing")
+final class ReleasedPlansIT {
+    private static final Path PROGRAMS = Path.of("src/test/resources/released/e6e91d45/programs");
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @TempDir private Path results;
+
+    @ParameterizedTest
+    @CsvSource({
+        "virtual, 1, VIOLATED: .*stale read of k1",
+        "one-jvm, 1, VIOLATED: .*stale read of k1",
+        "virtual-power, 0, VALID: every check holds"
+    })
+    void aPlanMeansWhatItMeant(String run, int exitCode, String verdict) throws Exception {
+        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        List<String> replay = List.of("replay", run + "/plan.json", "--results=" + results);
+
+        assertThat(NewJvm.ordeal(PROGRAMS, replay))
+                .containsPattern(verdict)
+                .endsWith("exit code " + exitCode);
+
+        Path released = PROGRAMS.resolve(run);
+        Path replayed = results.resolve("latest");
+        assertThat(strikes(replayed)).isNotEmpty().isEqualTo(strikes(released));
+        assertThat(arrivals(replayed)).isNotEmpty().isEqualTo(arrivals(released));
+    }
+
+    /// The strikes that took place, with the nodes and links that they hit.
+    private static List<String> strikes(Path run) throws IOException {
+        List<String> strikes = new ArrayList<>();
+        for (String line : Files.readAllLines(run.resolve("history.jsonl"))) {
+            JsonNode event = JSON.readTree(line).path("value");
+            if (event.path("phase").asText().equals("strike")) {
+                strikes.add(event.path("fault").asText() + event.path("nodes") + event.path("cut"));
+            }
+        }
+        return strikes;
+    }
+
+    private static JsonNode arrivals(Path run) throws IOException {
+        return JSON.readTree(run.resolve("plan.json").toFile()).path("arrivals");
+    }
+}
