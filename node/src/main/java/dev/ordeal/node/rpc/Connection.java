@@ -43,6 +43,10 @@ final class Connection implements AutoCloseable {
     /// The time of the last sign of life from the server, or of the first open call after a time without any.
     private final AtomicLong heardNanos = new AtomicLong(System.nanoTime());
 
+    /// Whether the last call timed out while it waited for a connection. The next one then continues that wait: gRPC has no limit
+    /// for a handshake, and TCP does not notice a dead server while nothing is sent.
+    private volatile boolean timedOutConnecting;
+
     /// Receives the result of a call.
     interface Answer<T> {
         void reply(T reply);
@@ -85,7 +89,7 @@ final class Connection implements AutoCloseable {
     <Q, A> void call(
             MethodDescriptor<Q, A> method, Q request, long timeoutNanos, Answer<A> answer) {
         long now = System.nanoTime();
-        if (open.getAndIncrement() == 0) {
+        if (open.getAndIncrement() == 0 && !timedOutConnecting) {
             heardNanos.set(now);
         }
         recover(now);
@@ -112,7 +116,9 @@ final class Connection implements AutoCloseable {
                                 error instanceof StatusRuntimeException known
                                         ? known.getStatus()
                                         : Status.INTERNAL.withDescription(error.toString());
-                        if (status.getCode() != Status.Code.DEADLINE_EXCEEDED && !sent.never()) {
+                        boolean timedOut = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
+                        timedOutConnecting = timedOut && sent.never();
+                        if (!timedOut && !sent.never()) {
                             heardNanos.set(System.nanoTime());
                         }
                         answer.broken(status, sent.never());
@@ -121,6 +127,7 @@ final class Connection implements AutoCloseable {
                     @Override
                     public void onCompleted() {
                         open.decrementAndGet();
+                        timedOutConnecting = false;
                         heardNanos.set(System.nanoTime());
                         if (reply == null) {
                             answer.broken(Status.INTERNAL.withDescription("an empty reply"), false);
