@@ -1,9 +1,11 @@
 package dev.ordeal.junit;
 
+import static dev.ordeal.junit.ShownOutput.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.ordeal.NewJvm;
 import dev.ordeal.virtual.kernel.Requirements;
 import java.io.File;
 import java.io.IOException;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -35,8 +36,8 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
-/// Does what the documents of the way in say: every block of a page is a file that is written, commands that are run, or text that
-/// the commands before must have printed (`…` stands for anything). The project of your-tests.md is built by `.ci/outside` as well.
+/// Does what the pages say. Every block is a file that is written, commands that are run ([PageShell]), or text that the commands
+/// before must have printed ([ShownOutput]). The project of your-tests.md is built by `.ci/outside` as well.
 @Timeout(300)
 final class DocumentsIT {
     private static final Path DOCS = Path.of(System.getProperty("ordeal.home"), "docs");
@@ -60,14 +61,10 @@ final class DocumentsIT {
 
     @TempDir private Path folder;
 
-    /// Where the commands of the next block run.
-    private Path here;
-
-    private String printed = "";
+    private PageShell shell;
 
     @BeforeEach
     void ordealIsOnThePath() throws IOException {
-        here = folder;
         Path bin = Files.createDirectories(folder.resolve("bin"));
         Path ordeal =
                 Files.writeString(
@@ -75,8 +72,9 @@ final class DocumentsIT {
                         "#!/bin/sh\nexec '%s' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s' dev.ordeal.workloads.cli.Main \"$@\"\n"
                                 .formatted(
                                         Path.of(System.getProperty("java.home"), "bin", "java"),
-                                        classPath()));
+                                        NewJvm.ORDEAL_JAR));
         assertThat(ordeal.toFile().setExecutable(true)).isTrue();
+        shell = new PageShell(folder, bin);
     }
 
     /// Surefire's own is a jar that names the others.
@@ -105,45 +103,18 @@ final class DocumentsIT {
     }
 
     private void carryOut(List<Block> blocks) throws IOException, InterruptedException {
+        String printed = null;
         for (Block block : blocks) {
             if (!block.file.isEmpty()) {
-                Path file = here.resolve(block.file);
+                Path file = shell.directory().resolve(block.file);
                 Files.createDirectories(file.getParent());
                 Files.writeString(file, block.text);
             } else if (block.language.equals("sh")) {
-                printed = run(block.text);
-            } else if (block.language.equals("text") && !printed.isEmpty()) {
-                hasPrinted(block.text);
-                printed = "";
+                printed = shell.run(block.text);
+            } else if (block.language.equals("text") && printed != null) {
+                assertShows(printed, block.text);
+                printed = null;
             }
-        }
-    }
-
-    private String run(String commands) throws IOException, InterruptedException {
-        ProcessBuilder shell =
-                new ProcessBuilder("bash", "-c", commands + "\necho \"here:$PWD\"")
-                        .directory(here.toFile())
-                        .redirectErrorStream(true);
-        // The JDK on the path may be too old.
-        String bins = folder.resolve("bin") + ":" + System.getProperty("java.home") + "/bin:";
-        shell.environment().merge("PATH", bins, (old, first) -> first + old);
-        Process process = shell.start();
-        process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        process.waitFor();
-        int end = output.lastIndexOf("here:");
-        here = Path.of(output.substring(end + 5).strip());
-        return output.substring(0, end);
-    }
-
-    private void hasPrinted(String text) {
-        for (String line : text.lines().toList()) {
-            Pattern wanted =
-                    Pattern.compile(
-                            Arrays.stream(line.strip().split("…", -1))
-                                    .map(Pattern::quote)
-                                    .collect(Collectors.joining(".*")));
-            assertThat(printed.lines()).as(printed).anyMatch(one -> wanted.matcher(one).find());
         }
     }
 
@@ -161,7 +132,6 @@ final class DocumentsIT {
 
     /// What the page shows under a test is what its failure says, whatever the numbers are.
     private void hasFailedAsShown(Events events, String page, String file) throws IOException {
-        printed = failure(events);
         List<Block> blocks = Block.of(page);
         int shown =
                 blocks.indexOf(
@@ -171,11 +141,12 @@ final class DocumentsIT {
                                         .orElseThrow())
                         + 1;
         assertThat(blocks.get(shown).language).isEqualTo("text");
-        hasPrinted(blocks.get(shown).text.replaceAll("\\d+", "…"));
+        assertShows(failure(events), blocks.get(shown).text.replaceAll("\\d+", "…"));
     }
 
     @Execution(ExecutionMode.CONCURRENT)
     @Test
+    @Tag("landing")
     void theTutorialLeadsToAViolationInAFewCommands() throws Exception {
         needsPython();
         long commands =
@@ -196,6 +167,7 @@ final class DocumentsIT {
 
     @Execution(ExecutionMode.CONCURRENT)
     @Test
+    @Tag("landing")
     void nodesThatRanAlreadyRunAfterwards() throws Exception {
         needsPython();
         carryOut("reference/ordeal-yaml.md");
@@ -225,7 +197,7 @@ final class DocumentsIT {
     }
 
     /// The blocks of one section of the page about the examples, in a copy of their folder.
-    private List<Block> example(String section) throws IOException {
+    private List<Block> example(String section) throws IOException, InterruptedException {
         Path examples = DOCS.resolveSibling("examples");
         try (Stream<Path> files = Files.walk(examples)) {
             for (Path each : files.toList()) {
@@ -238,8 +210,8 @@ final class DocumentsIT {
                 }
             }
         }
-        here = folder.resolve("examples");
-        return section(Files.readString(here.resolve("README.md")), section);
+        shell.run("cd examples");
+        return section(Files.readString(examples.resolve("README.md")), section);
     }
 
     private static List<Block> section(String page, String heading) {
@@ -270,11 +242,11 @@ final class DocumentsIT {
     @Test
     void theProjectWithJUnitFailsAsItsPageShows() throws Exception {
         List<Block> blocks = example("A project with JUnit");
-        try (Stream<Path> files = Files.walk(here.resolve("junit"))) {
+        try (Stream<Path> files = Files.walk(shell.directory().resolve("junit"))) {
             List<Path> sources = files.filter(each -> each.toString().endsWith(".java")).toList();
-            printed = failure(inOwnJvm(() -> test(sources, "TicketsTest")));
+            Events events = inOwnJvm(() -> test(sources, "TicketsTest"));
+            assertShows(failure(events), blocks.getLast().text);
         }
-        hasPrinted(blocks.getLast().text);
     }
 
     @Execution(ExecutionMode.CONCURRENT)
@@ -294,13 +266,12 @@ final class DocumentsIT {
     void theScriptForContinuousIntegrationEndsAsItSays() throws Exception {
         needsPython();
         carryOut("nightly.md");
-        String said =
-                run(
-                        "ordeal init --example store && cd store && export ORDEAL_TIME=8s && sh ../ordeal-ci.sh 1; echo \"code $?\"");
-        assertThat(said).contains("VIOLATED: ", "code 1");
+        shell.run("ordeal init --example store && cd store");
+        assertShows(shell.run("ORDEAL_TIME=8s sh ../ordeal-ci.sh 1 # exit code 1"), "VIOLATED: ");
     }
 
     @Test
+    @Tag("landing")
     void actionsOfOthersArePinnedByTheirHashes() throws IOException {
         List<String> files = new ArrayList<>(List.of(Files.readString(DOCS.resolve("nightly.md"))));
         try (Stream<Path> ours = Files.list(DOCS.resolveSibling(".github/workflows"))) {
@@ -405,21 +376,17 @@ final class DocumentsIT {
     @Execution(ExecutionMode.CONCURRENT)
     @Test
     void aSystemOfTheUsersIsJudgedInATest() throws Exception {
-        hasFailedAsShown(
-                test("reference/adding-a-system.md", "StoreTest"),
-                "reference/adding-a-system.md",
-                "StoreTest.java");
-        hasPrinted("What happened");
-        hasPrinted("…kill all…");
-        hasPrinted("report:    …report.html");
+        Events events = test("reference/adding-a-system.md", "StoreTest");
+        hasFailedAsShown(events, "reference/adding-a-system.md", "StoreTest.java");
+        assertShows(failure(events), "What happened\n…kill all…\nreport:    …report.html");
     }
 
     @Execution(ExecutionMode.CONCURRENT)
     @Test
     void aDescribedSystemIsJudgedInATest() throws Exception {
         needsPython();
-        run("ordeal init --example store");
-        System.setProperty("store", here.resolve("store/ordeal.yaml").toString());
+        shell.run("ordeal init --example store");
+        System.setProperty("store", shell.directory().resolve("store/ordeal.yaml").toString());
         try {
             hasFailedAsShown(
                     test("your-tests.md", "StoreOrdealTest"),
@@ -445,10 +412,11 @@ final class DocumentsIT {
                 described.replace(
                         "../docker-compose.yml",
                         DOCS.resolveSibling("docker-compose.yml").toString()));
-        printed =
-                run(
+        String printed =
+                shell.run(
                         "ordeal run register --system ordeal.yaml --time 8s --rate 50 --seed 1 --faults partition:one,kill:one");
-        hasPrinted(
+        assertShows(
+                printed,
                 """
                 VALID: every check holds: linearizable register, nodes, progress
                 partition: …effective
@@ -486,7 +454,7 @@ final class DocumentsIT {
     private Events redisTest(UnaryOperator<String> change) throws Exception {
         System.setProperty(
                 "redis.image",
-                run("'" + DOCS.resolveSibling(".ci/redis-image") + "'")
+                shell.run("'" + DOCS.resolveSibling(".ci/redis-image") + "'")
                         .lines()
                         .reduce("", (earlier, later) -> later));
         try {
