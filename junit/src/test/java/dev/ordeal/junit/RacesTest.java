@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
 
 /// Runs usual mistakes with threads, and their correct twins, as users would: with the usual number of seeds.
+@Tag("landing")
 final class RacesTest {
     @TempDir private Path folder;
 
@@ -39,25 +41,30 @@ final class RacesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "lostUpdate",
-                "arrayElement",
-                "checkThenAct",
-                "sharedHashMap",
-                "sharedArrayList",
-                "lazyInitialization",
-                "doubleCheckedLocking",
-                "deadlock",
-                "missedSignal",
-                "compoundOnVolatile",
-                "iterationWhileModified",
-                "plainFlag",
-                "abaInAStack",
-                "wrongLock"
-            })
-    void aMistakeIsFoundWithinTheUsualSeeds(String method) {
-        assertThat(run(Mistakes.class, method)).hasSize(1);
+    @CsvSource({
+        "lostUpdate, data race: count of Mistakes",
+        "arrayElement, data race: .*int",
+        "checkThenAct, expected: 1\\s+but was: 2",
+        "sharedHashMap, data race: .*HashMap",
+        "sharedArrayList, data race: .*ArrayList",
+        "lazyInitialization, data race: instance of Mistakes.Lazy",
+        "doubleCheckedLocking, data race: instance of Mistakes.Settings",
+        "deadlock, deadlock: every thread waits",
+        "missedSignal, deadlock: every thread waits",
+        "compoundOnVolatile, expected: 2\\s+but was: 1",
+        "iterationWhileModified, data race: .*ArrayList",
+        "plainFlag, data race: ready of Mistakes.Letter",
+        "abaInAStack, not to be equal to:\\s+2",
+        "wrongLock, data race: count of Mistakes"
+    })
+    void aMistakeIsFoundWithinTheUsualSeeds(String method, String kind) {
+        // An undecided seed is aborted, and a failure of the tool is no AssertionError.
+        assertThat(run(Mistakes.class, method))
+                .singleElement()
+                .isInstanceOf(AssertionError.class)
+                .extracting(Throwable::getMessage)
+                .asString()
+                .containsPattern(kind);
         assertThat(run(Correct.class, method)).isEmpty();
     }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
@@ -28,6 +29,7 @@ import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
 /// Runs repeatable tests of users, whose seeds decide how threads interleave.
+@Tag("landing")
 final class RepeatableTest {
     @TempDir private Path folder;
 
@@ -169,7 +171,7 @@ final class RepeatableTest {
         List<Throwable> first = run("aValueIsForgotten");
 
         assertThat(first).hasSize(1).first().isInstanceOf(AssertionFailedError.class);
-        assertThat(first.getFirst()).hasMessageContaining("VIOLATED").hasMessageContaining("of x");
+        assertThat(first.getFirst()).hasMessageContaining("VIOLATED: lost write of x");
         assertThat(run("aValueIsForgotten").getFirst()).hasMessage(first.getFirst().getMessage());
     }
 
@@ -183,7 +185,7 @@ final class RepeatableTest {
         List<Throwable> thrown = run("aHitIsLost");
         assertThat(thrown).singleElement().isInstanceOf(AssertionFailedError.class);
         String first = thrown.getFirst().toString();
-        assertThat(first).contains("VIOLATED: ").contains("-Dordeal.seed=");
+        assertThat(first).contains("VIOLATED: impossible count").contains("-Dordeal.seed=");
         String seed = first.replaceFirst("(?s).*-Dordeal.seed=(\\d+).*", "$1");
         Path history = folder.resolve("Users.aHitIsLost/seed-" + seed + "/history.jsonl");
         byte[] recorded = Files.readAllBytes(history);

@@ -12,13 +12,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests that each planted bug is found with its seed from the committed scoreboard, and that the correct service passes with the
+/// Tests that each planted bug is found with its seed from the committed scoreboard, and that the correct service is valid with the
 /// same seed.
+@Tag("landing")
 final class PlantedBugsTest {
     private static final Path SCOREBOARD = Path.of("..", "docs", "scoreboard.json");
 
@@ -40,7 +42,7 @@ final class PlantedBugsTest {
         assertThat(verdict(seed, bug)).as("seed %s", seed).isInstanceOf(Verdict.Violated.class);
         assertThat(verdict(seed, null))
                 .as("seed %s without it", seed)
-                .isNotInstanceOf(Verdict.Violated.class);
+                .isInstanceOf(Verdict.Valid.class);
     }
 
     /// The flaws: reads without the leader, answers before the commit, several membership changes at once, and votes that are
@@ -70,7 +72,7 @@ final class PlantedBugsTest {
     void s2_6_backingUpOneEntryAtATimeIsASlowVariant() {
         assertThat(Bugs.SLOW).extracting(Bug::id).contains("slow-back-up");
         for (long seed = 1; seed <= 20; seed++) {
-            assertThat(verdict(seed, "slow-back-up")).isNotInstanceOf(Verdict.Violated.class);
+            assertThat(verdict(seed, "slow-back-up")).isInstanceOf(Verdict.Valid.class);
         }
     }
 

@@ -75,7 +75,7 @@ final class JvmRunIT {
         assertThat(run(flags)).as("%s%s", out, err).isEqualTo(1);
 
         assertThat(out.toString())
-                .containsPattern("seed \\d+: violated: (cut-off node: .+; )?[a-z ]+ (of|to) k");
+                .containsPattern("seed \\d+: violated: (cut-off node: .+; )?stale read of k");
         assertThat(history()).isEqualTo(first);
         assertThat(messages).hasBinaryContent(firstMessages);
         assertThat(folder.resolve("results/latest/report.html"))
@@ -157,7 +157,8 @@ final class JvmRunIT {
                 .as("%s%s", out, err)
                 .isEqualTo(1);
 
-        assertThat(out.toString()).containsPattern("the power failed and undid changes.txt");
+        assertThat(out.toString())
+                .contains("VIOLATED: lost write of k", "the power failed and undid changes.txt");
 
         assertThat(
                         ordeal(
@@ -203,7 +204,7 @@ final class JvmRunIT {
                 .as("%s%s", out, err)
                 .isEqualTo(1);
 
-        assertThat(out.toString()).containsPattern("seed \\d+: violated: ");
+        assertThat(out.toString()).containsPattern("seed \\d+: violated: aborted read of k");
     }
 
     /// The store of the example, whose nodes do this first.

@@ -72,6 +72,8 @@ final class VirtualRunIT {
         byte[] first = history();
         assertThat(run(flags)).as("%s%s", out, err).isEqualTo(1);
 
+        assertThat(out.toString())
+                .containsPattern("seed \\d+: violated: (cut-off node: .+; )?stale read of k");
         assertThat(history()).isEqualTo(first);
     }
 
