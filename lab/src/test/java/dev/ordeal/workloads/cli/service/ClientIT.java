@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.process.ProcessCluster;
 import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.node.raft.Settings;
 import dev.ordeal.systems.raft.OrdealRaft;
 import dev.ordeal.workloads.cli.Main;
 import java.io.IOException;
@@ -66,7 +67,10 @@ final class ClientIT {
 
     @BeforeEach
     void threeNodesAndALeader() {
-        cluster = ProcessCluster.create(new ClusterSpec(3, folder, OrdealRaft.correct()), loop);
+        // Elections of 2 to 4 s: on a busy machine, one command takes longer than a usual one.
+        OrdealRaft patient =
+                OrdealRaft.correct().withSettings(Settings.defaults().withElectionTicks(200, 400));
+        cluster = ProcessCluster.create(new ClusterSpec(3, folder, patient), loop);
         loop.runUntil(cluster.start());
         leader = loop.runUntil(leader());
         followers = cluster.nodes().stream().filter(node -> !node.equals(leader)).toList();

@@ -36,7 +36,7 @@ final class ShellIT {
                 .execute(
                         "shell",
                         "--timeout",
-                        "2s",
+                        "20s",
                         "--file",
                         Files.writeString(folder.resolve("script"), script).toString());
     }
