@@ -754,9 +754,8 @@ public abstract class ClusterContract {
         await("nothing is left of the killed tool's cluster", () -> remains(directory).isEmpty());
     }
 
-    @Test
-    void whenToolAndWatchdogAreKilledTheNextStartRemovesWhatTheyLeft() throws IOException {
-        assumeTrue(hasWatchdog());
+    /// For clusters with a watchdog. After the others, the kernel cleans up.
+    protected final void assertThatTheNextStartCleansUpAfterToolAndWatchdog() throws IOException {
         Path directory = folder.resolve("left");
         Process tool = toolWithACluster(directory);
         Map<Long, String> commandLines = commandLines();
@@ -776,11 +775,6 @@ public abstract class ClusterContract {
             loop.runUntil(next.start());
             assertThat(remains(directory)).isEmpty();
         }
-    }
-
-    /// Whether one of our processes, and not the kernel, cleans up after a killed tool.
-    protected boolean hasWatchdog() {
-        return true;
     }
 
     /// The main class of a process that starts a cluster of this kind in the folder that is its argument, pauses n1, isolates n2,
@@ -894,15 +888,15 @@ public abstract class ClusterContract {
 
     /// A link may need several probes until it works again, because TCP repeats lost data at increasing intervals.
     private void expectHealed(Injection injection) {
-        List<ProbeResult> last = new ArrayList<>();
-        await(
-                injection + " has healed",
-                () -> {
-                    ProbeResult probe = probe(injection, false);
-                    last.add(probe);
-                    return probe.asExpected();
-                });
-        assertThat(last.getLast().evidence()).isNotEmpty();
+        ProbeResult probe = probe(injection, false);
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (!probe.asExpected() && System.nanoTime() < deadline) {
+            probe = probe(injection, false);
+        }
+        assertThat(probe.asExpected())
+                .as("%s has healed: %s", injection, probe.evidence())
+                .isTrue();
+        assertThat(probe.evidence()).isNotEmpty();
     }
 
     private ProbeResult probe(Injection injection, boolean expectEffect) {

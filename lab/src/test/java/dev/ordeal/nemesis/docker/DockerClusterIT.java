@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /// Runs where it is asked for (`-Pdocker`), and there fails without a Docker engine.
 @Tag("docker")
@@ -58,6 +59,11 @@ final class DockerClusterIT extends ClusterContract {
         LabelledResources.networks(docker, label)
                 .forEach(network -> names.add("network " + network.getName()));
         return names;
+    }
+
+    @Test
+    void whenToolAndWatchdogAreKilledTheNextStartRemovesWhatTheyLeft() throws Exception {
+        assertThatTheNextStartCleansUpAfterToolAndWatchdog();
     }
 
     @Override

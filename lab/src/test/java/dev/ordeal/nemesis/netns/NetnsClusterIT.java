@@ -49,11 +49,6 @@ final class NetnsClusterIT extends ClusterContract {
     }
 
     @Override
-    protected boolean hasWatchdog() {
-        return false;
-    }
-
-    @Override
     protected Class<?> tool() {
         return Tool.class;
     }

@@ -58,6 +58,11 @@ final class ProcessClusterIT extends ClusterContract {
                 .toList();
     }
 
+    @Test
+    void whenToolAndWatchdogAreKilledTheNextStartRemovesWhatTheyLeft() throws Exception {
+        assertThatTheNextStartCleansUpAfterToolAndWatchdog();
+    }
+
     @Override
     protected Class<?> tool() {
         return Tool.class;
