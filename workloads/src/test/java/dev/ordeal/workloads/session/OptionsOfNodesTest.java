@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,8 +49,8 @@ final class OptionsOfNodesTest {
         }
     }
 
-    @BeforeEach
-    void loadTheSystem(@TempDir Path jar) throws IOException {
+    /// Each test calls it, because `@BeforeEach` has another thread.
+    private void loadTheSystem(Path jar) throws IOException {
         Path services = Files.createDirectories(jar.resolve("META-INF/services"));
         Files.writeString(services.resolve(TestedSystem.class.getName()), Cached.class.getName());
         URL[] places = {jar.toUri().toURL()};
@@ -75,14 +74,18 @@ final class OptionsOfNodesTest {
     }
 
     @Test
-    void aSystemGetsTheChosenAndTheUsualValuesOfItsOwnOptions() {
+    void aSystemGetsTheChosenAndTheUsualValuesOfItsOwnOptions(@TempDir Path jar)
+            throws IOException {
+        loadTheSystem(jar);
         Scenario scenario = PlanJson.read(plan(Map.of("pages", "8", "of-another", "1")));
         Cached system = (Cached) LiveClusters.spec(scenario, Path.of("nodes")).system();
         assertThat(system.values).isEqualTo(Map.of("pages", "8", "ways", "2"));
     }
 
     @Test
-    void aPlanWithoutOptionsHasOnlyTheFieldsThatOlderVersionsRead() {
+    void aPlanWithoutOptionsHasOnlyTheFieldsThatOlderVersionsRead(@TempDir Path jar)
+            throws IOException {
+        loadTheSystem(jar);
         assertThat(plan(Map.of())).contains("\"fsync\": true").doesNotContain("options");
     }
 }
