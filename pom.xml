@@ -35,6 +35,7 @@
   <modules>
     <module>checker</module>
     <module>virtual</module>
+    <module>node</module>
     <module>formats</module>
     <module>nemesis</module>
     <module>systems</module>
@@ -43,7 +44,6 @@
     <module>junit</module>
     <module>cli</module>
     <module>plugins</module>
-    <module>node</module>
     <module>lab</module>
     <module>proofs</module>
     <module>bom</module>
@@ -65,13 +65,12 @@
     <jmh.version>1.37</jmh.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
-    <!-- Integration tests (*IT) are in tiers. A plain build runs those tagged "smoke", a minute of real processes; -Pprocesses all that
-         need no Docker; -Pdocker those tagged "docker" too, as continuous integration does, which fails when they did not run;
-         -Pnightly also those tagged "nightly". -->
+    <!-- Integration tests (*IT) are in tiers. A plain build runs those tagged "smoke", a minute of real processes; -Planding also
+         those tagged "landing"; -Pprocesses all that need no Docker; -Pdocker also those tagged "docker"; -Pnightly all. -->
     <ordeal.groups>smoke</ordeal.groups>
     <ordeal.excludedGroups>docker,nightly</ordeal.excludedGroups>
-    <!-- Of the tests that need a JVM alone. -->
-    <ordeal.excludedTests>nightly</ordeal.excludedTests>
+    <!-- Of the tests that need a JVM alone. Each of those profiles runs the long ones, which are tagged "landing". -->
+    <ordeal.excludedTests>landing,nightly</ordeal.excludedTests>
     <!-- Whether clusters are tested with every variant of every fault, and not only with one of each kind. -->
     <ordeal.everyFault>false</ordeal.everyFault>
     <!-- -DskipTests skips the integration tests too. -->
@@ -83,7 +82,26 @@
     <ordeal.nightly>false</ordeal.nightly>
     <!-- -Dordeal.window=N: the part of each row of random histories that is tried; empty: the first. -->
     <ordeal.window/>
-    <ordeal.test.jvm>-Xshare:auto -XX:+UseSerialGC</ordeal.test.jvm>
+    <!-- What the tests of every module are compiled with: extensions that limit time and end leftover processes. -->
+    <ordeal.testing>${maven.multiModuleProjectDirectory}/testing</ordeal.testing>
+    <!-- By which the extension knows the daemons that the tests of one JVM have started. -->
+    <ordeal.test.mark>${maven.build.timestamp} ${project.build.directory} ${surefire.forkNumber}</ordeal.test.mark>
+    <!-- The time limit of a test that names none (@Timeout), and that of a JVM with tests. -->
+    <ordeal.testSeconds>300</ordeal.testSeconds>
+    <ordeal.forkSeconds>900</ordeal.forkSeconds>
+    <!-- A test runs on a thread of its own, so that its limit holds even if it ignores an interrupt. -->
+    <ordeal.junit>
+      junit.jupiter.execution.timeout.default=${ordeal.testSeconds}s
+      junit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD
+      junit.jupiter.extensions.autodetection.enabled=true
+      junit.jupiter.execution.parallel.enabled=true
+      junit.jupiter.execution.parallel.mode.default=same_thread
+    </ordeal.junit>
+    <!-- How many classes of integration tests run at a time in a module, each in a JVM of its own. -->
+    <ordeal.forks>1</ordeal.forks>
+    <!-- 1: only the JVM's quick compiler. Most tests end before the optimizing one (4) has paid for itself. -->
+    <ordeal.test.jit>1</ordeal.test.jit>
+    <ordeal.test.jvm>-Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=${ordeal.test.jit}</ordeal.test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -303,6 +321,12 @@
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.apache.spark</groupId>
+        <artifactId>spark-core_2.13</artifactId>
+        <!-- SparkDriver downloads the same version. -->
+        <version>4.2.0</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -325,6 +349,14 @@
   </dependencies>
 
   <build>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <testResource>
+        <directory>${ordeal.testing}/resources</directory>
+      </testResource>
+    </testResources>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -381,6 +413,25 @@
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.3</version>
+          <configuration>
+            <protocVersion>${protobuf.version}</protocVersion>
+            <outputDirectory>${project.build.directory}/generated-sources/stubs</outputDirectory>
+            <binaryMavenPlugins>
+              <binaryMavenPlugin>
+                <groupId>io.grpc</groupId>
+                <artifactId>protoc-gen-grpc-java</artifactId>
+                <version>${grpc.generator.version}</version>
+              </binaryMavenPlugin>
+            </binaryMavenPlugins>
+          </configuration>
+          <executions>
+            <execution>
+              <id>stubs</id>
+              <goals>
+                <goal>generate</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -424,45 +475,26 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <parameters>true</parameters>
-          <showWarnings>true</showWarnings>
-          <fork>true</fork>
+          <proc>none</proc>
           <compilerArgs>
-            <!-- Left out of "all": classfile and processing speak of other people's class files and of annotations that no
-                 processor claims; serial wants version numbers for exceptions that nobody ever serializes. -->
-            <arg>-Xlint:all,-classfile,-processing,-serial</arg>
-            <arg>-Werror</arg>
             <!-- Texts are joined by plain code. What the JVM would link at the first call of each place, it compiles badly where
                  that is one of thousands: such a place has taken 2 % of a simulation. -->
             <arg>-XDstringConcat=inline</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:DefaultLocale:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.ordeal -XepOpt:NullAway:UnannotatedSubPackages=dev.ordeal.node.rpc.proto -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.testSourceDirectory}</root>
+                <root>${ordeal.testing}/java</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -470,15 +502,18 @@
         <configuration>
           <argLine>${ordeal.test.jvm}</argLine>
           <excludedGroups>${ordeal.excludedTests}</excludedGroups>
+          <forkedProcessTimeoutInSeconds>${ordeal.forkSeconds}</forkedProcessTimeoutInSeconds>
           <trimStackTrace>false</trimStackTrace>
           <properties>
             <!-- Pure tests share nothing, so classes run side by side. What integration tests share is the machine. -->
             <configurationParameters>
-              junit.jupiter.execution.parallel.enabled=true
-              junit.jupiter.execution.parallel.mode.default=same_thread
+              ${ordeal.junit}
               junit.jupiter.execution.parallel.mode.classes.default=concurrent
             </configurationParameters>
           </properties>
+          <environmentVariables>
+            <ORDEAL_TEST_JVM>${ordeal.test.mark}</ORDEAL_TEST_JVM>
+          </environmentVariables>
           <systemPropertyVariables>
             <ordeal.home>${maven.multiModuleProjectDirectory}</ordeal.home>
             <ordeal.corpus>${ordeal.corpus}</ordeal.corpus>
@@ -493,17 +528,22 @@
         <configuration>
           <argLine>${ordeal.test.jvm}</argLine>
           <trimStackTrace>false</trimStackTrace>
+          <forkCount>${ordeal.forks}</forkCount>
+          <reuseForks>false</reuseForks>
+          <forkedProcessTimeoutInSeconds>${ordeal.forkSeconds}</forkedProcessTimeoutInSeconds>
           <groups>${ordeal.groups}</groups>
           <excludedGroups>${ordeal.excludedGroups}</excludedGroups>
           <properties>
-            <!-- Classes one after the other: they share the machine. Tests that mostly wait say so (@Execution). -->
+            <!-- The tests of a class run one after the other, unless they mostly wait and say so (@Execution). -->
             <configurationParameters>
-              junit.jupiter.execution.parallel.enabled=true
-              junit.jupiter.execution.parallel.mode.default=same_thread
+              ${ordeal.junit}
               junit.jupiter.execution.parallel.config.strategy=fixed
               junit.jupiter.execution.parallel.config.fixed.parallelism=3
             </configurationParameters>
           </properties>
+          <environmentVariables>
+            <ORDEAL_TEST_JVM>${ordeal.test.mark}</ORDEAL_TEST_JVM>
+          </environmentVariables>
           <systemPropertyVariables>
             <ordeal.home>${maven.multiModuleProjectDirectory}</ordeal.home>
             <ordeal.corpus>${ordeal.corpus}</ordeal.corpus>
@@ -539,6 +579,7 @@
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
+              <include>testing/java/**/*.java</include>
             </includes>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
@@ -550,20 +591,41 @@
             <toggleOffOn/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- The compiler's lint, Error Prone, NullAway and the format. A user's build, which leaves out the tests, has none of them;
+           -P-lint turns them off in any other. -->
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <modules>
+        <module>lint</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Builds that name 0.1.0-SNAPSHOT, the version before the first release, are led to the one that is installed. -->
     <profile>
       <id>former-version</id>
@@ -687,6 +749,7 @@
               <autoPublish>false</autoPublish>
               <excludeArtifacts>
                 <artifact>ordeal-proofs</artifact>
+                <artifact>ordeal-lint</artifact>
               </excludeArtifacts>
             </configuration>
           </plugin>
@@ -694,10 +757,31 @@
       </build>
     </profile>
     <profile>
+      <!-- A class that -Dtest names runs even if it is long. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <ordeal.excludedTests>nightly</ordeal.excludedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The tests of .ci/run. -->
+      <id>landing</id>
+      <properties>
+        <ordeal.groups>smoke,landing</ordeal.groups>
+        <ordeal.excludedTests>nightly</ordeal.excludedTests>
+      </properties>
+    </profile>
+    <profile>
       <!-- Run all integration tests that need no Docker engine. -->
       <id>processes</id>
       <properties>
         <ordeal.groups/>
+        <ordeal.excludedTests>nightly</ordeal.excludedTests>
       </properties>
     </profile>
     <profile>
@@ -706,6 +790,7 @@
       <properties>
         <ordeal.groups/>
         <ordeal.excludedGroups>nightly</ordeal.excludedGroups>
+        <ordeal.excludedTests>nightly</ordeal.excludedTests>
       </properties>
     </profile>
     <profile>
@@ -716,6 +801,24 @@
         <ordeal.excludedGroups/>
         <ordeal.excludedTests/>
         <ordeal.everyFault>true</ordeal.everyFault>
+        <ordeal.testSeconds>900</ordeal.testSeconds>
+        <ordeal.forkSeconds>1800</ordeal.forkSeconds>
+      </properties>
+    </profile>
+    <profile>
+      <!-- With all of its histories, a proof takes minutes. -->
+      <id>all-histories</id>
+      <activation>
+        <property>
+          <name>ordeal.nightly</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <ordeal.excludedTests/>
+        <ordeal.testSeconds>3600</ordeal.testSeconds>
+        <ordeal.forkSeconds>7200</ordeal.forkSeconds>
+        <ordeal.test.jit>4</ordeal.test.jit>
       </properties>
     </profile>
     <profile>

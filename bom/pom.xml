@@ -89,6 +89,12 @@
   <build>
     <plugins>
       <plugin>
+        <!-- Nothing to format here, but "mvn spotless:apply" looks for the plugin in every module. -->
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>3.11.0</version>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.3.1</version>

@@ -121,7 +121,8 @@
             <!-- Benchmarks live beside the tests, in classes that surefire does not run. -->
             <id>default-testCompile</id>
             <configuration>
-              <annotationProcessorPaths combine.children="append">
+              <proc>full</proc>
+              <annotationProcessorPaths>
                 <path>
                   <groupId>org.openjdk.jmh</groupId>
                   <artifactId>jmh-generator-annprocess</artifactId>

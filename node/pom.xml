@@ -15,6 +15,7 @@
 
   <properties>
     <ordeal.module>dev.ordeal.node</ordeal.module>
+    <ordeal.jlink>${java.home}/bin/jlink</ordeal.jlink>
   </properties>
 
   <dependencies>
@@ -56,35 +57,8 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- Select a toolchain even when Maven's own JDK would do: without one, jlink below would be whatever is in the PATH. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <configuration>
-          <useJdk>Never</useJdk>
-        </configuration>
-      </plugin>
-      <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
-          <outputDirectory>${project.build.directory}/generated-sources/stubs</outputDirectory>
-          <binaryMavenPlugins>
-            <binaryMavenPlugin>
-              <groupId>io.grpc</groupId>
-              <artifactId>protoc-gen-grpc-java</artifactId>
-              <version>${grpc.generator.version}</version>
-            </binaryMavenPlugin>
-          </binaryMavenPlugins>
-        </configuration>
-        <executions>
-          <execution>
-            <id>stubs</id>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <!-- target/image is what the container image is built from: src/main/image, the node, what it needs, nothing else. -->
@@ -129,6 +103,16 @@
 
   <profiles>
     <profile>
+      <!-- Maven's own JDK is too old. A name without a directory is looked up in the toolchain. -->
+      <id>jlink-of-toolchain</id>
+      <activation>
+        <jdk>(,21)</jdk>
+      </activation>
+      <properties>
+        <ordeal.jlink>jlink</ordeal.jlink>
+      </properties>
+    </profile>
+    <profile>
       <!-- The runtime of the image: once, and again after a clean. It is for the system that builds it, which must be Linux
            for a container to run it. -->
       <id>runtime</id>
@@ -150,7 +134,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>jlink</executable>
+                  <executable>${ordeal.jlink}</executable>
                   <arguments>
                     <argument>--add-modules</argument>
                     <argument>java.base,java.logging,java.management,java.naming,jdk.httpserver,jdk.unsupported</argument>

@@ -15,6 +15,7 @@
 
   <properties>
     <ordeal.module>dev.ordeal.proofs</ordeal.module>
+    <ordeal.test.jit>4</ordeal.test.jit>
     <!-- There is no jar to install or to sign. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -38,16 +39,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- Maven puts the folder of main classes on the class path, although there is none. -->
-            <arg>-Xlint:-path</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

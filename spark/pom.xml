@@ -25,8 +25,6 @@
     <dependency>
       <groupId>org.apache.spark</groupId>
       <artifactId>spark-core_2.13</artifactId>
-      <!-- SparkDriver downloads the same version. -->
-      <version>4.2.0</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>
