@@ -31,7 +31,7 @@ jobs:
           path: results
           key: ${{ matrix.suite }}-${{ github.run_id }}
           restore-keys: ${{ matrix.suite }}-
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends libfaketime etcd-server
+      - run: .ci/install etcd faketime
       - run: ./ordeal nightly suites/${{ matrix.suite }}.yaml
         # A bug that a board misses is a finding about Ordeal, and the summary has it.
         continue-on-error: ${{ matrix.suite == 'boards' }}
@@ -47,54 +47,40 @@ jobs:
           name: ${{ matrix.suite }}
           path: results
 
-  # Every test, those that are too long for a landing too. The runner has Python, Node and Go for the examples in these languages.
-  tests:
+  slices:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+      - id: list
+        run: echo "names=$(.ci/night --list | jq -Rnc '[inputs | split(" ")[0]]')" >> "$GITHUB_OUTPUT"
+
+  # The tests that are too slow for a landing: a job for each slice.
+  tests:
+    needs: slices
+    runs-on: ubuntu-latest
+    timeout-minutes: 50
+    strategy:
+      fail-fast: false
+      matrix:
+        slice: ${{ fromJSON(needs.slices.outputs.names) }}
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with:
           distribution: temurin
           java-version: 25
-          cache: maven
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends libfaketime etcd-server
-      - run: mvn -B -ntp verify -Pnightly,spark
+      # Ubuntu denies user namespaces, without which the tests of virtual time and of netns are skipped.
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      # As root, for the tests with loop devices.
+      - run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" .ci/night ${{ matrix.slice }}
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: failure()
         with:
-          name: test-reports
+          name: reports-${{ matrix.slice }}
           path: |
             */target/surefire-reports
             */target/failsafe-reports
-
-  # What others get: the libraries from an empty repository, with each JUnit, and the program where nothing else of it is.
-  outside:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
-      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
-      - run: .ci/outside 5.10.3 5.14.4 6.1.3
-
-  # The judge's engines against brute force: ten million random histories, and every register history of five operations.
-  judge:
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
-    steps:
-      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
-      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
-      - run: mvn -B -ntp -pl proofs -am verify -Dordeal.nightly=true
-      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
-        if: failure()
-        with:
-          name: judge-reports
-          path: "*/target/surefire-reports"
+            results/runs

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What is written does not depend on the language of the user: some have other digits, a comma in numbers, or an `i` that is no `I`.
+@Tag("landing")
 final class LanguageTest {
     @TempDir Path folder;
 

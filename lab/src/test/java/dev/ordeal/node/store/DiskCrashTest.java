@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Crashes the disk at each of its changes to files, and at each byte of its writes. Either the process is killed, or a power
 /// loss removes all, some or none of the unsynced data. Afterwards all acknowledged data is there, nothing is there that was
 /// never stored, and the disk works. A crash alone is never reported as damage.
+@Tag("landing")
 class DiskCrashTest {
     /// Small, so that there are many segments.
     private static final int SEGMENT_BYTES = 300;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("landing")
 final class RecipeTest {
     /// The number of seeds for each bug. A search of ten minutes on real clusters has time for fewer.
     private static final int RUNS = 40;

@@ -11,8 +11,10 @@ import dev.ordeal.checker.model.Register;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("landing")
 class CoreVerifierTest {
     private static final Model<?> REGISTER = new Register("register");
 

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Compares every engine with a search of all orders, on small random histories of every model. Every build tries the same ten
 /// thousand of each; `-Dordeal.window=N` tries others, and `-Dordeal.nightly=true` ten million in all. Every witness is replayed.
 /// Every core is tried in all orders, and so is every final core without each of its operations.
+@Tag("landing")
 class EnginesAgreeTest {
     private static final RotatingWindow WINDOW =
             RotatingWindow.of(

@@ -13,11 +13,13 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Compares the engines for containers with a search of all orders, on small histories with many unknown outcomes and repeated
 /// values, and on their weakened parts, which occur when cores are minimized.
+@Tag("landing")
 class UncertainContainersTest {
     private static final int HISTORIES =
             Integer.getInteger(

@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the verdict on random histories with the definition of each level: nothing impossible passes, and nothing possible is
 /// refused. `-Dordeal.nightly=true` tries more and longer histories.
+@Tag("landing")
 final class LevelsTest {
     private static final boolean NIGHTLY = Boolean.getBoolean("ordeal.nightly");
 

@@ -11,11 +11,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The levels between read committed and snapshot isolation, and update serializability.
+@Tag("landing")
 class SnapshotsTest {
     /// Transactions are written as they are read: `x=1,2` is a read of a list, `x+3` an append.
     private static List<Txn> history(String text) {

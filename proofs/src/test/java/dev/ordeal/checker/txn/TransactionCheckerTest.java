@@ -17,8 +17,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("landing")
 final class TransactionCheckerTest {
     private static List<String> kinds(TransactionReport report) {
         return report.anomalies().stream().map(a -> a.kind().title()).distinct().toList();

@@ -22,12 +22,14 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the simulator, the swarm and the shrinker with another system than our own.
+@Tag("landing")
 final class PrimaryBackupTest {
     private static final Bounds BOUNDS = new Bounds(5_000, Duration.ofMinutes(2));
 
