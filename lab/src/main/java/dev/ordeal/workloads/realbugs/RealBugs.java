@@ -254,7 +254,8 @@ public final class RealBugs {
                                     "https://github.com/apache/ratis/blob/master/ratis-docs/src/site/markdown/concept/core-concepts.md",
                                     RATIS.of("ratis:stale-reads"),
                                     RATIS)
-                            .bySeed(1, "partition", VIRTUAL),
+                            // It cuts off a follower. A leader answers stale reads in both modes.
+                            .bySeed(2, "partition:one", Duration.ofSeconds(3)),
                     new RealBug(
                                     "sofa-jraft-local-reads",
                                     "a member that does not ask for the read index answers from its own state",

@@ -1,59 +1,84 @@
 package dev.ordeal.workloads.realbugs;
 
+import static java.util.Map.entry;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.ordeal.workloads.cli.Main;
-import dev.ordeal.workloads.realbugs.RealBug.BySeed;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import dev.ordeal.NewJvm;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The seeds of `docs/reference/real-bugs.md` find their bugs, and nothing where the bug is not.
+@Execution(ExecutionMode.CONCURRENT)
 final class RealBugSeedsIT {
-    private static final int VALID = 0;
-    private static final int VIOLATED = 1;
+    /// The kind of violation that the seed of each bug shows.
+    private static final Map<String, String> KINDS =
+            Map.ofEntries(
+                    entry("zookeeper-4925", "stale read of set"),
+                    entry("jgroups-raft-208", "stale read"),
+                    entry("jgroups-raft-resend", "no read was answered"),
+                    entry("jgroups-raft-isolated-leader", "lost write"),
+                    entry("hazelcast-ids", "duplicate id"),
+                    entry("hazelcast-lock", "two holders"),
+                    entry("hazelcast-queue", "element twice"),
+                    entry("postgres-write-skew", "write skew"),
+                    entry("mariadb-lost-update", "read skew"),
+                    entry("postgres-repeatable-read", "write skew"),
+                    entry("etcd-serializable-reads", "stale read"),
+                    entry("etcd-lock-lease", "two holders"),
+                    entry("redis-failover", "lost element"),
+                    entry("nats-direct-reads", "stale read"),
+                    entry("nats-power", "no read was answered"),
+                    entry("zookeeper-local-reads", "stale read"),
+                    entry("jgroups-raft-dirty-reads", "stale read"),
+                    entry("ratis-stale-reads", "stale read"),
+                    entry("sofa-jraft-local-reads", "stale read"));
 
-    @TempDir Path results;
+    @TempDir Path folder;
 
+    /// All that have a seed. With `-Dordeal.shard=2/3`, the second of every three.
     static Stream<String> bugs() {
-        return RealBugs.ALL.stream().filter(bug -> bug.bySeed() != null).map(RealBug::id);
+        List<RealBug> bugs = RealBugs.ALL.stream().filter(bug -> bug.bySeed() != null).toList();
+        String[] shard = System.getProperty("ordeal.shard", "1/1").split("/", 2);
+        return IntStream.range(0, bugs.size())
+                .filter(i -> i % Integer.parseInt(shard[1]) + 1 == Integer.parseInt(shard[0]))
+                .mapToObj(i -> bugs.get(i).id());
     }
 
     @Test
-    void aStaleReadIsFoundByItsSeed() {
+    void aStaleReadIsFoundByItsSeed() throws Exception {
         isFoundByItsSeed("jgroups-raft-208");
     }
 
     @Tag("nightly")
     @ParameterizedTest
     @MethodSource("bugs")
-    void isFoundByItsSeed(String id) {
+    void isFoundByItsSeed(String id) throws Exception {
         assumeTrue(System.getenv("ORDEAL_DOWNLOAD") != null, "it downloads the systems");
         RealBug bug =
                 RealBugs.ALL.stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
-        BySeed found = Objects.requireNonNull(bug.bySeed());
-        assertThat(exitCode(found.command())).isEqualTo(VIOLATED);
-        bug.quietCommand().ifPresent(quiet -> assertThat(exitCode(quiet)).isEqualTo(VALID));
+        assertThat(KINDS).containsKey(id);
+        assertThat(run(requireNonNull(bug.bySeed()).command()))
+                .as(id)
+                .containsPattern("(?m)^VIOLATED: (cut-off node: .+; )?" + KINDS.get(id))
+                .endsWith("exit code 1");
+        if (bug.quietCommand().isPresent()) {
+            assertThat(run(bug.quietCommand().get())).as(id).endsWith("exit code 0");
+        }
     }
 
-    private int exitCode(String command) {
-        List<String> words = new ArrayList<>(List.of(command.split(" ")));
-        words.removeFirst();
-        words.addAll(List.of("--results", results.toString()));
-        StringWriter out = new StringWriter();
-        return Main.commandLine()
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(out, true))
-                .execute(words.toArray(String[]::new));
+    private String run(String command) throws Exception {
+        return NewJvm.ordeal(folder, Stream.of(command.split(" ")).skip(1).toList());
     }
 }
