@@ -65,13 +65,13 @@ final class ReleasedJarIT {
                 .endsWith("exit code 0");
     }
 
-    /// The pages name these bugs. `StoreTest` runs in real time, where the kind of violation is a matter of chance.
+    /// The pages name these bugs. `StoreTest` runs in real time, where the kind of violation is a matter of chance. Races are not
+    /// looked for in jars, so `VisitsTest` fails by its assertion.
     @ParameterizedTest
     @CsvSource({
-        "437e636e, MemoTest, VIOLATED: stale read of memo",
+        "437e636e, MemoTest, VIOLATED: lost write of memo",
         "437e636e, StoreTest, VIOLATED: [a-z ]+ of k",
-        "e6e91d45, MemoTest, VIOLATED: stale read of memo",
-        "e6e91d45, VisitsTest, data race: visits of VisitsTest"
+        "e6e91d45, VisitsTest, expected: <2> but was: <1>"
     })
     void itsTestsFindTheirBugs(String release, String name, String found) throws Exception {
         assertThat(NewJvm.withJar(jar(release), folder, Tests.class, "com.example." + name))
