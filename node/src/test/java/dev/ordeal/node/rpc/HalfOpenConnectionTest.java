@@ -3,6 +3,7 @@ package dev.ordeal.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.node.raft.NodeId;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -18,7 +19,8 @@ final class HalfOpenConnectionTest {
     void shortCallsOneAfterTheOtherGetANewConnection() throws Exception {
         List<SocketChannel> accepted = new ArrayList<>();
         try (ServerSocketChannel silent = ServerSocketChannel.open()) {
-            silent.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
+            silent.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            silent.configureBlocking(false);
             int port = silent.socket().getLocalPort();
             try (PeerLink link =
                     new PeerLink(new NodeId("n1"), new NodeId("n2"), "127.0.0.1", port, null)) {
