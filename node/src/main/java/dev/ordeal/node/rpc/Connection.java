@@ -43,9 +43,9 @@ final class Connection implements AutoCloseable {
     /// The time of the last sign of life from the server, or of the first open call after a time without any.
     private final AtomicLong heardNanos = new AtomicLong(System.nanoTime());
 
-    /// Whether the last call timed out while it waited for a connection. The next one then continues that wait: gRPC has no limit
+    /// Whether the last call ended without a connection. The next one then continues the wait for it: gRPC has no limit
     /// for a handshake, and TCP does not notice a dead server while nothing is sent.
-    private volatile boolean timedOutConnecting;
+    private volatile boolean unconnected;
 
     /// Receives the result of a call.
     interface Answer<T> {
@@ -89,7 +89,7 @@ final class Connection implements AutoCloseable {
     <Q, A> void call(
             MethodDescriptor<Q, A> method, Q request, long timeoutNanos, Answer<A> answer) {
         long now = System.nanoTime();
-        if (open.getAndIncrement() == 0 && !timedOutConnecting) {
+        if (open.getAndIncrement() == 0 && !unconnected) {
             heardNanos.set(now);
         }
         recover(now);
@@ -116,9 +116,8 @@ final class Connection implements AutoCloseable {
                                 error instanceof StatusRuntimeException known
                                         ? known.getStatus()
                                         : Status.INTERNAL.withDescription(error.toString());
-                        boolean timedOut = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
-                        timedOutConnecting = timedOut && sent.never();
-                        if (!timedOut && !sent.never()) {
+                        unconnected = sent.never();
+                        if (status.getCode() != Status.Code.DEADLINE_EXCEEDED && !sent.never()) {
                             heardNanos.set(System.nanoTime());
                         }
                         answer.broken(status, sent.never());
@@ -127,7 +126,7 @@ final class Connection implements AutoCloseable {
                     @Override
                     public void onCompleted() {
                         open.decrementAndGet();
-                        timedOutConnecting = false;
+                        unconnected = false;
                         heardNanos.set(System.nanoTime());
                         if (reply == null) {
                             answer.broken(Status.INTERNAL.withDescription("an empty reply"), false);
