@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.NewJvm;
+import dev.ordeal.testing.Shard;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,13 +47,12 @@ final class RealBugSeedsIT {
 
     @TempDir Path folder;
 
-    /// All that have a seed. With `-Dordeal.shard=2/3`, the second of every three.
-    static Stream<String> bugs() {
-        List<RealBug> bugs = RealBugs.ALL.stream().filter(bug -> bug.bySeed() != null).toList();
-        String[] shard = System.getProperty("ordeal.shard", "1/1").split("/", 2);
-        return IntStream.range(0, bugs.size())
-                .filter(i -> i % Integer.parseInt(shard[1]) + 1 == Integer.parseInt(shard[0]))
-                .mapToObj(i -> bugs.get(i).id());
+    static List<String> bugs() {
+        return Shard.of(
+                RealBugs.ALL.stream()
+                        .filter(bug -> bug.bySeed() != null)
+                        .map(RealBug::id)
+                        .toList());
     }
 
     @Test

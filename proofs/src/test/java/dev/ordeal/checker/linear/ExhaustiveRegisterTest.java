@@ -10,6 +10,7 @@ import dev.ordeal.checker.history.HistoryBuilder;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Register;
+import dev.ordeal.testing.Shard;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +42,8 @@ class ExhaustiveRegisterTest {
         System.out.println(
                 "4 operations: " + all(4, four.subList(today.from(), today.to())) + " histories");
         if (Boolean.getBoolean("ordeal.nightly")) {
-            System.out.println("5 operations, none refused: " + all(5, false) + " histories");
+            List<Op[]> five = Shard.of(combinations(5, false));
+            System.out.println("5 operations, none refused: " + all(5, five) + " histories");
         }
     }
 
