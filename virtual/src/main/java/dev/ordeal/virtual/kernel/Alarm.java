@@ -1,10 +1,13 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.TIMER_ABSTIME;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+
+import dev.ordeal.virtual.kernel.abi.Structs.Itimerspec;
 import java.util.List;
 
 /// A timer that a program reads (`timerfd`), or that sends a signal (`timer_create`, `setitimer`, `alarm`).
 final class Alarm extends Description {
-    private static final int ABSOLUTE = 1;
 
     private final LinuxProgram program;
     private final int clock;
@@ -36,12 +39,12 @@ final class Alarm extends Description {
         long every = everyNanos;
         if (value != 0) {
             long interval = memory.nanos(value);
-            long first = memory.nanos(value + 16);
+            long first = memory.nanos(value + Itimerspec.IT_VALUE);
             everyNanos = interval;
             long now = program.nanos();
             if (first == 0) {
                 ringsAt(0);
-            } else if ((flags & ABSOLUTE) == 0) {
+            } else if ((flags & TIMER_ABSTIME) == 0) {
                 ringsAt(now + first);
             } else {
                 ringsAt(Math.max(now + 1, program.worldTime(clock, first)));
@@ -49,7 +52,7 @@ final class Alarm extends Description {
         }
         if (old != 0) {
             memory.putNanos(old, every);
-            memory.putNanos(old + 16, left);
+            memory.putNanos(old + Itimerspec.IT_VALUE, left);
         }
         return 0;
     }
@@ -93,7 +96,7 @@ final class Alarm extends Description {
 
     @Override
     int ready() {
-        return count > 0 ? IN : 0;
+        return count > 0 ? POLLIN : 0;
     }
 
     @Override

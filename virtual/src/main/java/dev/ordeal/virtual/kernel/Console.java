@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,7 +18,7 @@ final class Console extends Description {
 
     @Override
     int ready() {
-        return OUT;
+        return POLLOUT;
     }
 
     @Override

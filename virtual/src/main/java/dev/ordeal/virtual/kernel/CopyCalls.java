@@ -1,5 +1,10 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_CUR;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.SPLICE_F_NONBLOCK;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 final class CopyCalls {
     private static final int AT_ONCE = 64 << 10;
     private static final long MOST = 0x7fff_f000;
-    private static final int DOES_NOT_WAIT = 2;
     private static final Scratch BYTES = new Scratch(AT_ONCE);
 
     /// The memory of this supervisor, for descriptions that read into that of a program.
@@ -41,7 +45,7 @@ final class CopyCalls {
                 Side from = side(thread, a[0], a[1]);
                 Side to = side(thread, a[2], a[3]);
                 yield from.in instanceof PipeEnd || to.in instanceof PipeEnd
-                        ? copy(thread, from, to, a[4], (a[5] & DOES_NOT_WAIT) != 0)
+                        ? copy(thread, from, to, a[4], (a[5] & SPLICE_F_NONBLOCK) != 0)
                         : LinuxError.INVALID;
             }
             case SystemCall.COPY_FILE_RANGE -> {
@@ -86,7 +90,7 @@ final class CopyCalls {
 
     private long toDescription(
             LinuxThread thread, Side from, Description to, int size, boolean doesNotWait) {
-        if ((to.ready() & (Description.OUT | Description.ERROR)) == 0) {
+        if ((to.ready() & (POLLOUT | POLLERR)) == 0) {
             return descriptors.waits(thread, to, doesNotWait);
         }
         int part = Math.min(size, Math.max(1, to.room()));
@@ -156,7 +160,7 @@ final class CopyCalls {
             return 0;
         }
         long at = position(thread, from);
-        long here = at < 0 ? Linux.call(SystemCall.LSEEK, file, 0, 1) : at;
+        long here = at < 0 ? Linux.call(SystemCall.LSEEK, file, 0, SEEK_CUR) : at;
         long left = Math.max(0, FileView.size(file) - here);
         Linux.close(file);
         return left;

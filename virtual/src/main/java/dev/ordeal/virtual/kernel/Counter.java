@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+
 import java.util.List;
 
 /// A number that wakes whoever reads it (`eventfd`).
@@ -15,7 +18,7 @@ final class Counter extends Description {
 
     @Override
     int ready() {
-        return (count != 0 ? IN : 0) | OUT;
+        return (count != 0 ? POLLIN : 0) | POLLOUT;
     }
 
     @Override

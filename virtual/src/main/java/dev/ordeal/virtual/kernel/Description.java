@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDWR;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
+
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,11 +11,6 @@ import java.util.Set;
 /// What a descriptor of a program stands for, where its calls are answered here. Several descriptors can share one, also of several
 /// processes; it is closed with the last of them.
 abstract class Description {
-    static final int IN = 1;
-    static final int OUT = 4;
-    static final int ERROR = 8;
-    static final int HANGUP = 16;
-    static final int PEER_CLOSED = 0x2000;
 
     private int references = 1;
     boolean nonblocking;
@@ -23,11 +21,11 @@ abstract class Description {
     private final List<EventPoll> watchers = new ArrayList<>(1);
     private final Set<LinuxThread> waiting = new LinkedHashSet<>();
 
-    /// What a poll would say: a sum of the constants above.
+    /// What a poll would say: a sum of `POLLIN` and its relatives.
     abstract int ready();
 
     boolean hasFailed() {
-        return (ready() & ERROR) != 0;
+        return (ready() & POLLERR) != 0;
     }
 
     /// A descriptor of this supervisor that looks to a program's `fstat` like what this is; negative for any.
@@ -37,7 +35,7 @@ abstract class Description {
 
     /// Whether it can be read and written, as `open` says it.
     int directions() {
-        return Open.READS_AND_WRITES;
+        return O_RDWR;
     }
 
     /// Reads into the memory of a program.

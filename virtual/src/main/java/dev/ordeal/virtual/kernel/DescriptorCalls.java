@@ -1,5 +1,17 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_DUPFD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_DUPFD_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_GETFL;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_SETFD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_SETFL;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NONBLOCK;
+import static dev.ordeal.virtual.kernel.abi.Ioctl.FIOCLEX;
+import static dev.ordeal.virtual.kernel.abi.Ioctl.FIONBIO;
+import static dev.ordeal.virtual.kernel.abi.Ioctl.FIONCLEX;
+import static dev.ordeal.virtual.kernel.abi.Ioctl.FIONREAD;
+
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,19 +21,6 @@ final class DescriptorCalls {
     private static final int MOST_OF_A_CALL = 0x7fff_f000;
 
     private static final int MOST_AT_ONCE = 1 << 20;
-
-    // Of fcntl
-    private static final int DUPLICATE = 0;
-    private static final int SET_FLAGS = 2;
-    private static final int GET_STATUS = 3;
-    private static final int SET_STATUS = 4;
-    private static final int DUPLICATE_CLOSING = 1030;
-
-    // Of ioctl
-    private static final int SET_NONBLOCKING = 0x5421;
-    private static final int CLOSE_ON_EXEC = 0x5451;
-    private static final int KEEP_ON_EXEC = 0x5450;
-    private static final int BYTES_TO_READ = 0x541b;
 
     private final LinuxProgram program;
     private final FileCalls files;
@@ -83,14 +82,14 @@ final class DescriptorCalls {
             case SystemCall.IOCTL -> in == null ? Calls.BY_KERNEL : settings(thread, in);
             case SystemCall.PIPE, SystemCall.PIPE2 -> {
                 long flags = thread.call == SystemCall.PIPE2 ? a[1] : 0;
-                PipeEnd[] ends = PipeEnd.pair((flags & Open.NONBLOCKING) != 0);
-                yield pair(thread, ends[0], ends[1], (flags & Open.CLOSES_ON_EXEC) != 0, a[0]);
+                PipeEnd[] ends = PipeEnd.pair((flags & O_NONBLOCK) != 0);
+                yield pair(thread, ends[0], ends[1], (flags & O_CLOEXEC) != 0, a[0]);
             }
             case SystemCall.EVENTFD, SystemCall.EVENTFD2 -> {
                 long flags = thread.call == SystemCall.EVENTFD2 ? a[1] : 0;
                 Counter counter = new Counter(a[0] & 0xffff_ffffL, (flags & 1) != 0);
-                counter.nonblocking = (flags & Open.NONBLOCKING) != 0;
-                yield program.open(thread, counter, (flags & Open.CLOSES_ON_EXEC) != 0);
+                counter.nonblocking = (flags & O_NONBLOCK) != 0;
+                yield program.open(thread, counter, (flags & O_CLOEXEC) != 0);
             }
             default -> copies.answer(thread);
         };
@@ -178,7 +177,7 @@ final class DescriptorCalls {
         long[] a = thread.arguments;
         if (a[0] != a[1]) {
             Descriptors table = thread.process.descriptors;
-            boolean closes = thread.call == SystemCall.DUP3 && (a[2] & Open.CLOSES_ON_EXEC) != 0;
+            boolean closes = thread.call == SystemCall.DUP3 && (a[2] & O_CLOEXEC) != 0;
             if (from != null) {
                 from.share();
                 table.put((int) a[1], from, closes);
@@ -193,18 +192,18 @@ final class DescriptorCalls {
     private long control(LinuxThread thread, Description in) {
         long[] a = thread.arguments;
         return switch ((int) a[1]) {
-            case GET_STATUS -> in.directions() | (in.nonblocking ? Open.NONBLOCKING : 0);
-            case SET_STATUS -> {
-                in.nonblocking = (a[2] & Open.NONBLOCKING) != 0;
+            case F_GETFL -> in.directions() | (in.nonblocking ? O_NONBLOCK : 0);
+            case F_SETFL -> {
+                in.nonblocking = (a[2] & O_NONBLOCK) != 0;
                 yield 0;
             }
-            case DUPLICATE, DUPLICATE_CLOSING -> {
+            case F_DUPFD, F_DUPFD_CLOEXEC -> {
                 int to = thread.process.freeDescriptor((int) a[2]);
                 yield to < Linux.mostDescriptors(thread.process.id)
-                        ? duplicate(thread, in, a[1] == DUPLICATE_CLOSING, to)
+                        ? duplicate(thread, in, a[1] == F_DUPFD_CLOEXEC, to)
                         : LinuxError.TOO_MANY_DESCRIPTORS;
             }
-            case SET_FLAGS -> {
+            case F_SETFD -> {
                 thread.process.descriptors.closesOnExec((int) a[0], (a[2] & 1) != 0);
                 yield Calls.BY_KERNEL;
             }
@@ -215,15 +214,15 @@ final class DescriptorCalls {
     private long settings(LinuxThread thread, Description in) {
         long[] a = thread.arguments;
         return switch ((int) a[1]) {
-            case SET_NONBLOCKING -> {
+            case FIONBIO -> {
                 in.nonblocking = thread.memory().i32(a[2]) != 0;
                 yield 0;
             }
-            case CLOSE_ON_EXEC, KEEP_ON_EXEC -> {
-                thread.process.descriptors.closesOnExec((int) a[0], a[1] == CLOSE_ON_EXEC);
+            case FIOCLEX, FIONCLEX -> {
+                thread.process.descriptors.closesOnExec((int) a[0], a[1] == FIOCLEX);
                 yield Calls.BY_KERNEL;
             }
-            case BYTES_TO_READ -> {
+            case FIONREAD -> {
                 thread.memory().putInt(a[2], in.available());
                 yield 0;
             }

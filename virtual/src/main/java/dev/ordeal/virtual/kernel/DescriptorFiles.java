@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_PATH;
+
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,7 +31,7 @@ final class DescriptorFiles {
         int first = thread.call == SystemCall.READLINK ? 0 : 1;
         LinuxProcess process = thread.process;
         String name = thread.memory().text(a[first]);
-        String path = Paths.absolute(process, first == 0 ? Open.HERE : a[0], name);
+        String path = Paths.absolute(process, first == 0 ? AT_FDCWD : a[0], name);
         String real = KernelFiles.real(process, path, false);
         int room = (int) a[first + 2];
         if (real == null || room <= 0 || Paths.isTooLong(real)) {
@@ -82,7 +85,7 @@ final class DescriptorFiles {
         if (behind(reader, link) instanceof Socket socket) {
             return socket.inode();
         }
-        int file = Linux.open(link, Open.PATH_ONLY);
+        int file = Linux.open(link, O_PATH);
         int number = view.number(FileView.inode(file), Linux.target(link));
         Linux.close(file);
         return number;

@@ -1,5 +1,12 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Auxv.AT_ENTRY;
+import static dev.ordeal.virtual.kernel.abi.Auxv.AT_PHDR;
+import static dev.ordeal.virtual.kernel.abi.Auxv.AT_PHNUM;
+import static dev.ordeal.virtual.kernel.abi.Elf.PF_X;
+import static dev.ordeal.virtual.kernel.abi.Elf.PT_LOAD;
+
+import dev.ordeal.virtual.kernel.abi.Structs.Elf64Phdr;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -35,11 +42,6 @@ final class Detours {
     private static final int PAGE = 4096;
     private static final int DETOUR_BYTES = 32;
 
-    // Of a program header
-    private static final int HEADER_BYTES = 56;
-    private static final int IS_LOADED = 1;
-    private static final int IS_CODE = 1;
-
     /// @param call where the instruction of the call is, from the beginning of the code
     record Place(int call, int movedBytes) {}
 
@@ -56,8 +58,8 @@ final class Detours {
     }
 
     /// For a program that has been loaded, and that the [Tracer] holds; null if it gets none.
-    static @Nullable Detours of(LinuxProcess process, Map<Long, Long> facts) {
-        long entry = facts.getOrDefault(9L /* AT_ENTRY */, 0L);
+    static @Nullable Detours of(LinuxProcess process, Map<Integer, Long> facts) {
+        long entry = facts.getOrDefault(AT_ENTRY, 0L);
         for (MemoryMap.Region region : MemoryMap.of(process.id)) {
             if (region.isCode() && region.overlaps(entry, entry + 1)) {
                 List<Place> places = Code.of(process, region).calls();
@@ -84,14 +86,17 @@ final class Detours {
     }
 
     /// How many bytes follow the code in its last page; 0 if there is code in several parts.
-    private static int room(Memory memory, Map<Long, Long> facts) {
-        int count = facts.getOrDefault(5L /* AT_PHNUM */, 0L).intValue();
+    private static int room(Memory memory, Map<Integer, Long> facts) {
+        int count = facts.getOrDefault(AT_PHNUM, 0L).intValue();
         ByteBuffer headers =
-                memory.structure(facts.getOrDefault(3L /* AT_PHDR */, 0L), count * HEADER_BYTES);
+                memory.structure(facts.getOrDefault(AT_PHDR, 0L), count * Elf64Phdr.SIZE);
         List<Long> ends = new ArrayList<>();
-        for (int at = 0; at < headers.limit(); at += HEADER_BYTES) {
-            if (headers.getInt(at) == IS_LOADED && (headers.getInt(at + 4) & IS_CODE) != 0) {
-                ends.add(headers.getLong(at + 16) + headers.getLong(at + 40));
+        for (int at = 0; at < headers.limit(); at += Elf64Phdr.SIZE) {
+            if (headers.getInt(at) == PT_LOAD
+                    && (headers.getInt(at + Elf64Phdr.P_FLAGS) & PF_X) != 0) {
+                ends.add(
+                        headers.getLong(at + Elf64Phdr.P_VADDR)
+                                + headers.getLong(at + Elf64Phdr.P_MEMSZ));
             }
         }
         return ends.size() == 1 ? Math.floorMod(-ends.getFirst(), PAGE) : 0;

@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -16,7 +19,7 @@ final class Device extends Description {
 
     @Override
     int ready() {
-        return IN | OUT;
+        return POLLIN | POLLOUT;
     }
 
     @Override

@@ -1,5 +1,27 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_SYMLINK_NOFOLLOW;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.FALLOC_FL_KEEP_SIZE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.FALLOC_FL_PUNCH_HOLE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.FALLOC_FL_ZERO_RANGE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_GETFL;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.NAME_MAX;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_APPEND;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_DSYNC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.RWF_APPEND;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.RWF_DSYNC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.RWF_SYNC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_CUR;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.UTIME_NOW;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.UTIME_OMIT;
+import static dev.ordeal.virtual.kernel.abi.Mman.MAP_ANONYMOUS;
+import static dev.ordeal.virtual.kernel.abi.Mman.MAP_SHARED;
+import static dev.ordeal.virtual.kernel.abi.Mman.MS_SYNC;
+import static dev.ordeal.virtual.kernel.abi.Mman.PROT_WRITE;
+import static dev.ordeal.virtual.kernel.abi.Mount.EXT4_SUPER_MAGIC;
+
 import dev.ordeal.virtual.world.Disk;
 import dev.ordeal.virtual.world.DiskFile;
 import java.io.IOException;
@@ -20,31 +42,11 @@ final class DiskCalls {
     /// A change of a file takes much longer than other calls, and programs are killed in the midst of several.
     static final long CHANGE_NANOS = 10_000;
 
-    // Of open
-    private static final int APPENDS = 0x400;
-    private static final int SYNCS = 0x1000;
-
-    // Of pwritev2
-    private static final int WRITE_SYNCS = 0x2 | 0x4;
-    private static final int WRITE_APPENDS = 0x10;
-
-    // Of fallocate
-    private static final int KEEPS_SIZE = 0x1;
-    private static final int ZEROES = 0x2 | 0x10;
-
-    // Of msync, mmap and mprotect
-    private static final int WAITS_FOR_DISK = 0x4;
-    private static final int SHARED = 0x1;
-    private static final int WRITABLE = 0x2;
-    private static final int ANONYMOUS = 0x20;
-    private static final long NOW = 0x3fff_ffff;
-    private static final long AS_IT_IS = 0x3fff_fffe;
+    private static final int ZEROES = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE;
 
     // What a program hears about its file system
-    private static final long EXT4 = 0xef53;
     private static final long BLOCK_BYTES = 4096;
     private static final long BLOCKS = 64L << 18;
-    private static final long LONGEST_NAME = 255;
 
     private final LinuxProgram program;
     private final Paths paths;
@@ -70,26 +72,29 @@ final class DiskCalls {
             case SystemCall.FALLOCATE -> allocate(thread, (int) a[1], a[2], a[2] + a[3]);
             case SystemCall.FTRUNCATE -> truncate(file(process, (int) a[0]), a[1]);
             case SystemCall.TRUNCATE -> {
-                Path path = path(process, Paths.absolute(process, Open.HERE, memory.text(a[0])));
+                Path path = path(process, Paths.absolute(process, AT_FDCWD, memory.text(a[0])));
                 yield path == null ? Calls.BY_KERNEL : truncate(opened(path, 0), a[1]);
             }
             case SystemCall.FSYNC, SystemCall.FDATASYNC ->
                     sync(thread, () -> syncFile(process, (int) a[0]));
             case SystemCall.SYNC, SystemCall.SYNCFS -> sync(thread, this::syncAll);
             case SystemCall.MSYNC ->
-                    (a[2] & WAITS_FOR_DISK) == 0
+                    (a[2] & MS_SYNC) == 0
                             ? 0
                             : sync(thread, () -> syncMemory(process, a[0], a[0] + a[1]));
             case SystemCall.SYNC_FILE_RANGE -> 0; // It promises nothing about a loss of power.
             case SystemCall.UTIMENSAT -> times(thread, a[0], a[1], a[2], 1);
             case SystemCall.FUTIMESAT -> times(thread, a[0], a[1], a[2], 1_000);
-            case SystemCall.UTIMES -> times(thread, Open.HERE, a[0], a[1], 1_000);
+            case SystemCall.UTIMES -> times(thread, AT_FDCWD, a[0], a[1], 1_000);
             case SystemCall.UTIME -> {
-                long time = a[1] == 0 ? program.time(0) : memory.i64(a[1] + 8) * 1_000_000_000L;
-                yield sets(thread, Open.HERE, a[0], time);
+                long time =
+                        a[1] == 0
+                                ? program.time(CLOCK_REALTIME)
+                                : memory.i64(a[1] + 8) * 1_000_000_000L;
+                yield sets(thread, AT_FDCWD, a[0], time);
             }
             case SystemCall.STATFS ->
-                    space(thread, Paths.absolute(process, Open.HERE, memory.text(a[0])));
+                    space(thread, Paths.absolute(process, AT_FDCWD, memory.text(a[0])));
             case SystemCall.FSTATFS -> space(thread, Paths.absolute(process, a[0], ""));
             default -> OTHER;
         };
@@ -103,9 +108,13 @@ final class DiskCalls {
         }
         long free = disk.isFull() ? 0 : BLOCKS / 2;
         ByteBuffer answer = ByteBuffer.allocate(120).order(ByteOrder.LITTLE_ENDIAN);
-        answer.putLong(EXT4).putLong(BLOCK_BYTES).putLong(BLOCKS).putLong(free).putLong(free);
+        answer.putLong(EXT4_SUPER_MAGIC)
+                .putLong(BLOCK_BYTES)
+                .putLong(BLOCKS)
+                .putLong(free)
+                .putLong(free);
         answer.putLong(BLOCKS / 4).putLong(free / 4).putLong(1); // files, and the file system
-        answer.putLong(LONGEST_NAME).putLong(BLOCK_BYTES);
+        answer.putLong(NAME_MAX).putLong(BLOCK_BYTES);
         thread.memory().put(thread.arguments[1], answer.array());
         return 0;
     }
@@ -151,7 +160,7 @@ final class DiskCalls {
                             ? paths.onDisk(name)
                             : view.laterName(FileView.inode(copy));
             if (path != null) {
-                file = opened(path, Linux.call(SystemCall.FCNTL, copy, 3, 0));
+                file = opened(path, Linux.call(SystemCall.FCNTL, copy, F_GETFL, 0));
             }
             Linux.close(copy);
         }
@@ -163,8 +172,8 @@ final class DiskCalls {
         return new OpenFile(
                 FileView.inode(path),
                 disk.opened(path),
-                (flags & APPENDS) != 0,
-                (flags & SYNCS) != 0);
+                (flags & O_APPEND) != 0,
+                (flags & O_DSYNC) != 0);
     }
 
     // Bytes
@@ -179,12 +188,12 @@ final class DiskCalls {
         if (file == null) {
             return Calls.BY_KERNEL;
         }
-        boolean syncs = file.syncs() || (flags & WRITE_SYNCS) != 0;
+        boolean syncs = file.syncs() || (flags & (RWF_DSYNC | RWF_SYNC)) != 0;
         if (syncs || file.disk().isWatched() || disk.isSick()) {
             if (mustWait(thread, disk.extraNanos() + (syncs ? program.syncNanos() : 0))) {
                 return Calls.WAITS;
             }
-            boolean appends = file.appends() || (flags & WRITE_APPENDS) != 0;
+            boolean appends = file.appends() || (flags & RWF_APPEND) != 0;
             long from = at >= 0 && !appends ? at : position(thread.process, descriptor, appends);
             try {
                 disk.checkWrite(file.disk(), from + size);
@@ -197,14 +206,15 @@ final class DiskCalls {
                 disk.changes(file.disk(), from, from + size);
             }
         }
-        view.changed(file.inode(), program.time(0));
+        view.changed(file.inode(), program.time(CLOCK_REALTIME));
         return Calls.BY_KERNEL;
     }
 
     /// Where a descriptor is, or where its file ends.
     private static long position(LinuxProcess process, int descriptor, boolean atEnd) {
         int copy = Linux.copy(process.handle, descriptor);
-        long position = atEnd ? FileView.size(copy) : Linux.call(SystemCall.LSEEK, copy, 0, 1);
+        long position =
+                atEnd ? FileView.size(copy) : Linux.call(SystemCall.LSEEK, copy, 0, SEEK_CUR);
         Linux.close(copy);
         return position;
     }
@@ -215,7 +225,7 @@ final class DiskCalls {
         if (file == null || from < 0 || to <= from) {
             return Calls.BY_KERNEL;
         }
-        if ((mode & ~(KEEPS_SIZE | ZEROES)) != 0) {
+        if ((mode & ~(FALLOC_FL_KEEP_SIZE | ZEROES)) != 0) {
             program.lacks("fallocate with the mode " + mode);
             return LinuxError.NOT_SUPPORTED;
         }
@@ -227,7 +237,9 @@ final class DiskCalls {
         if ((mode & ZEROES) != 0) {
             disk.changes(file.disk(), from, to);
         }
-        boolean grows = (mode & KEEPS_SIZE) == 0 && to > position(thread.process, descriptor, true);
+        boolean grows =
+                (mode & FALLOC_FL_KEEP_SIZE) == 0
+                        && to > position(thread.process, descriptor, true);
         long answer = grows ? truncate(file, to) : Calls.BY_KERNEL;
         boolean isPlain = answer == Calls.BY_KERNEL && grows && mode == 0;
         return isPlain && extended(thread.process, descriptor, to) ? 0 : answer;
@@ -249,7 +261,7 @@ final class DiskCalls {
                 return error(disk);
             }
             disk.resizes(file.disk(), size);
-            view.changed(file.inode(), program.time(0));
+            view.changed(file.inode(), program.time(CLOCK_REALTIME));
         }
         return Calls.BY_KERNEL;
     }
@@ -258,9 +270,9 @@ final class DiskCalls {
 
     long maps(LinuxThread thread) {
         long[] a = thread.arguments;
-        if ((a[3] & SHARED) != 0 && (a[3] & ANONYMOUS) == 0) {
+        if ((a[3] & MAP_SHARED) != 0 && (a[3] & MAP_ANONYMOUS) == 0) {
             thread.process.sharedFiles = null;
-            OpenFile file = (a[2] & WRITABLE) == 0 ? null : file(thread.process, (int) a[4]);
+            OpenFile file = (a[2] & PROT_WRITE) == 0 ? null : file(thread.process, (int) a[4]);
             if (file != null) {
                 disk.maps(file.disk(), a[5], a[5] + wholePages(a[1]));
             }
@@ -352,13 +364,13 @@ final class DiskCalls {
 
     private long times(LinuxThread thread, long folder, long name, long times, int unit) {
         Memory memory = thread.memory();
-        long time = program.time(0);
+        long time = program.time(CLOCK_REALTIME);
         if (times != 0) {
             long part = memory.i64(times + 24);
-            if (part == AS_IT_IS) {
+            if (part == UTIME_OMIT) {
                 return Calls.BY_KERNEL;
             }
-            if (part != NOW) {
+            if (part != UTIME_NOW) {
                 time = memory.i64(times + 16) * 1_000_000_000L + part * unit;
             }
         }
@@ -374,11 +386,11 @@ final class DiskCalls {
             String name = thread.memory().text(nameAt);
             boolean ofLink =
                     thread.call == SystemCall.UTIMENSAT
-                            && (thread.arguments[3] & Open.OF_LINK) != 0;
+                            && (thread.arguments[3] & AT_SYMLINK_NOFOLLOW) != 0;
             file = FileView.find(process, Paths.absolute(process, folder, name), !ofLink);
         }
         if (file >= 0) {
-            view.sets(FileView.inode(file), time, program.time(0));
+            view.sets(FileView.inode(file), time, program.time(CLOCK_REALTIME));
             Linux.close(file);
         }
         return Calls.BY_KERNEL;

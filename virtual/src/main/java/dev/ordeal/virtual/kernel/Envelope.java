@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
+import dev.ordeal.virtual.kernel.abi.Structs.Cmsghdr;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -11,17 +12,19 @@ final class Envelope {
     /// A control message, such as descriptors or the address at which a packet arrived.
     @SuppressWarnings("ArrayRecordComponent") // It is read once, and never compared.
     record Note(int level, int type, byte[] data) {
-        /// Its size, its level and its type come before the data.
-        static final int HEAD = 16;
 
         /// The notes that a program sends.
         static List<Note> all(ByteBuffer control) {
             List<Note> notes = new ArrayList<>();
-            for (int at = 0; at + HEAD <= control.limit(); ) {
-                int end = at + Math.clamp(control.getLong(at), HEAD, control.limit() - at);
-                byte[] data = new byte[end - at - HEAD];
-                control.get(at + HEAD, data);
-                notes.add(new Note(control.getInt(at + 8), control.getInt(at + 12), data));
+            for (int at = 0; at + Cmsghdr.SIZE <= control.limit(); ) {
+                int end = at + Math.clamp(control.getLong(at), Cmsghdr.SIZE, control.limit() - at);
+                byte[] data = new byte[end - at - Cmsghdr.SIZE];
+                control.get(at + Cmsghdr.SIZE, data);
+                notes.add(
+                        new Note(
+                                control.getInt(at + Cmsghdr.CMSG_LEVEL),
+                                control.getInt(at + Cmsghdr.CMSG_TYPE),
+                                data));
                 at = aligned(end);
             }
             return notes;
@@ -52,11 +55,11 @@ final class Envelope {
     byte[] control(int room) {
         ByteBuffer control = ByteBuffer.allocate(room).order(ByteOrder.LITTLE_ENDIAN);
         for (Note each : notes) {
-            if (control.remaining() < Note.HEAD) {
+            if (control.remaining() < Cmsghdr.SIZE) {
                 break;
             }
-            int size = Math.min(each.data.length, control.remaining() - Note.HEAD);
-            control.putLong(Note.HEAD + (long) size).putInt(each.level).putInt(each.type);
+            int size = Math.min(each.data.length, control.remaining() - Cmsghdr.SIZE);
+            control.putLong(Cmsghdr.SIZE + (long) size).putInt(each.level).putInt(each.type);
             control.put(each.data, 0, size);
             control.position(Math.min(room, aligned(control.position())));
         }
@@ -67,7 +70,7 @@ final class Envelope {
     int controlSize() {
         int size = 0;
         for (Note each : notes) {
-            size = aligned(size) + Note.HEAD + each.data.length;
+            size = aligned(size) + Cmsghdr.SIZE + each.data.length;
         }
         return size;
     }

@@ -1,5 +1,14 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Poll.EPOLLET;
+import static dev.ordeal.virtual.kernel.abi.Poll.EPOLLONESHOT;
+import static dev.ordeal.virtual.kernel.abi.Poll.EPOLL_CTL_ADD;
+import static dev.ordeal.virtual.kernel.abi.Poll.EPOLL_CTL_DEL;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+
+import dev.ordeal.virtual.kernel.abi.Structs.EpollEvent;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.LinkedHashMap;
@@ -10,14 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A set of descriptors that a program watches (`epoll`).
 final class EventPoll extends Description {
-    private static final int ADD = 1;
-    private static final int DELETE = 2;
-    private static final int EDGE = 1 << 31;
-    private static final int ONCE = 1 << 30;
-    private static final int EVENT_BYTES = 12;
     private static final int MOST_EVENTS = 256;
     private static final ByteBuffer EVENTS =
-            ByteBuffer.allocate(EVENT_BYTES * MOST_EVENTS).order(ByteOrder.LITTLE_ENDIAN);
+            ByteBuffer.allocate(EpollEvent.SIZE * MOST_EVENTS).order(ByteOrder.LITTLE_ENDIAN);
 
     private static final class Interest {
         final Description in;
@@ -34,10 +38,10 @@ final class EventPoll extends Description {
         }
 
         int ready() {
-            if (over || ((events & EDGE) != 0 && heard == in.changes())) {
+            if (over || ((events & EPOLLET) != 0 && heard == in.changes())) {
                 return 0;
             }
-            return in.ready() & (events | ERROR | HANGUP);
+            return in.ready() & (events | POLLERR | POLLHUP);
         }
     }
 
@@ -56,7 +60,7 @@ final class EventPoll extends Description {
         }
         Key key = new Key(descriptor, in);
         Interest interest = interests.get(key);
-        if (operation == DELETE) {
+        if (operation == EPOLL_CTL_DEL) {
             if (interest == null) {
                 return LinuxError.NO_ENTRY;
             }
@@ -64,7 +68,7 @@ final class EventPoll extends Description {
             interest.in.notWatchedBy(this);
             return 0;
         }
-        if (operation == ADD) {
+        if (operation == EPOLL_CTL_ADD) {
             if (interest != null) {
                 return LinuxError.EXISTS;
             }
@@ -74,9 +78,9 @@ final class EventPoll extends Description {
         } else if (interest == null) {
             return LinuxError.NO_ENTRY;
         }
-        ByteBuffer wanted = memory.structure(event, EVENT_BYTES);
-        interest.events = wanted.getInt();
-        interest.data = wanted.getLong();
+        ByteBuffer wanted = memory.structure(event, EpollEvent.SIZE);
+        interest.events = wanted.getInt(EpollEvent.EVENTS);
+        interest.data = wanted.getLong(EpollEvent.DATA);
         interest.heard = 0;
         interest.over = false;
         if (interest.ready() != 0) {
@@ -89,15 +93,18 @@ final class EventPoll extends Description {
     ///
     /// @return the number of events
     long take(Memory memory, long to, int most) {
-        ByteBuffer events = EVENTS.clear().limit(EVENT_BYTES * Math.min(most, MOST_EVENTS));
+        ByteBuffer events = EVENTS.clear().limit(EpollEvent.SIZE * Math.min(most, MOST_EVENTS));
         int passed = 0;
         for (Interest each : interests.values()) {
             passed++;
             int ready = each.ready();
             if (ready != 0) {
                 each.heard = each.in.changes();
-                each.over = (each.events & ONCE) != 0;
-                events.putInt(ready).putLong(each.data);
+                each.over = (each.events & EPOLLONESHOT) != 0;
+                int at = events.position();
+                events.putInt(at + EpollEvent.EVENTS, ready)
+                        .putLong(at + EpollEvent.DATA, each.data);
+                events.position(at + EpollEvent.SIZE);
                 if (!events.hasRemaining()) {
                     break;
                 }
@@ -109,7 +116,7 @@ final class EventPoll extends Description {
         if (events.position() > 0) {
             memory.put(to, events.array(), events.arrayOffset(), events.position());
         }
-        return events.position() / EVENT_BYTES;
+        return events.position() / EpollEvent.SIZE;
     }
 
     /// Those that found no room come first next time. Otherwise busy descriptors would keep them out for ever.
@@ -130,7 +137,7 @@ final class EventPoll extends Description {
     int ready() {
         for (Interest each : interests.values()) {
             if (each.ready() != 0) {
-                return IN;
+                return POLLIN;
             }
         }
         return 0;

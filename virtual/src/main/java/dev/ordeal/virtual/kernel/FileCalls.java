@@ -1,5 +1,14 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_EMPTY_PATH;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_SYMLINK_NOFOLLOW;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_SETFL;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NONBLOCK;
+import static dev.ordeal.virtual.kernel.abi.Mount.MS_REMOUNT;
+
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.util.BitSet;
@@ -10,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 /// Files, for whoever asks. The kernel has them, in the folders that the machine shows. What is changed is the concern of [DiskCalls] and [NameCalls].
 /// Calls that nobody answers are named.
 final class FileCalls {
-    private static final int EMPTY_PATH = 0x1000;
-    private static final int SET_STATUS = 4;
-    private static final int MOUNTS_AGAIN = 0x20;
 
     /// What the kernel does rightly by itself, for files and for the process that asks.
     private static final BitSet KNOWN =
@@ -49,7 +55,7 @@ final class FileCalls {
         program.disk.keepsInMemory(paths.inMemory());
         disk = new DiskCalls(program, paths, view);
         names = new NameCalls(program, paths, machine);
-        begun = program.time(0);
+        begun = program.time(CLOCK_REALTIME);
     }
 
     Paths paths() {
@@ -74,18 +80,18 @@ final class FileCalls {
         long[] a = thread.arguments;
         LinuxProcess process = thread.process;
         return switch (thread.call) {
-            case SystemCall.OPEN -> open(thread, Open.HERE, a[0], a[1]);
-            case SystemCall.CREAT -> open(thread, Open.HERE, a[0], 0x241);
+            case SystemCall.OPEN -> open(thread, AT_FDCWD, a[0], a[1]);
+            case SystemCall.CREAT -> open(thread, AT_FDCWD, a[0], 0x241);
             case SystemCall.OPENAT -> open(thread, a[0], a[1], a[2]);
             case SystemCall.OPENAT2 -> open(thread, a[0], a[1], thread.memory().i64(a[2]));
-            case SystemCall.STAT -> status(thread, Open.HERE, a[0], 0, a[1]);
-            case SystemCall.LSTAT -> status(thread, Open.HERE, a[0], Open.OF_LINK, a[1]);
+            case SystemCall.STAT -> status(thread, AT_FDCWD, a[0], 0, a[1]);
+            case SystemCall.LSTAT -> status(thread, AT_FDCWD, a[0], AT_SYMLINK_NOFOLLOW, a[1]);
             case SystemCall.NEWFSTATAT -> status(thread, a[0], a[1], a[3], a[2]);
             case SystemCall.STATX -> status(thread, a[0], a[1], a[2], a[4]);
             case SystemCall.FSTAT -> status(process, (int) a[0], thread, a[1]);
             case SystemCall.GETDENTS64 -> names(process, a);
             case SystemCall.MOUNT -> {
-                if ((a[3] & MOUNTS_AGAIN) == 0) {
+                if ((a[3] & MS_REMOUNT) == 0) {
                     yield Calls.BY_KERNEL;
                 }
                 program.lacks("remount: the file systems are those of the real machine");
@@ -96,9 +102,9 @@ final class FileCalls {
             case SystemCall.INOTIFY_INIT, SystemCall.INOTIFY_INIT1 -> {
                 long flags = thread.call == SystemCall.INOTIFY_INIT1 ? a[0] : 0;
                 FileNews news = new FileNews();
-                news.nonblocking = (flags & Open.NONBLOCKING) != 0;
+                news.nonblocking = (flags & O_NONBLOCK) != 0;
                 machine.add(news);
-                yield program.open(thread, news, (flags & Open.CLOSES_ON_EXEC) != 0);
+                yield program.open(thread, news, (flags & O_CLOEXEC) != 0);
             }
             default -> {
                 long answer = disk.answer(thread);
@@ -120,7 +126,7 @@ final class FileCalls {
 
     private long control(LinuxThread thread) {
         long[] a = thread.arguments;
-        if (a[1] == SET_STATUS) {
+        if (a[1] == F_SETFL) {
             thread.process.descriptors.closeFiles(a[0], a[0]); // It may append from now on.
         }
         return Locks.isSetBy((int) a[1]) ? locks().range(thread) : Calls.BY_KERNEL;
@@ -131,7 +137,7 @@ final class FileCalls {
     /// Some names mean what is answered here.
     private long open(LinuxThread thread, long folder, long nameAt, long flags) {
         String name = thread.memory().text(nameAt);
-        boolean closes = (flags & Open.CLOSES_ON_EXEC) != 0;
+        boolean closes = (flags & O_CLOEXEC) != 0;
         String path = Paths.absolute(thread.process, folder, name);
         if (KernelFiles.isKernels(path) && path.contains("/.")) {
             path = Paths.resolved(thread.process, path, true);
@@ -228,15 +234,15 @@ final class FileCalls {
     private long status(LinuxThread thread, long folder, long nameAt, long flags, long to) {
         String name = nameAt == 0 ? "" : thread.memory().text(nameAt);
         if (name.isEmpty()) {
-            if ((flags & EMPTY_PATH) == 0) {
+            if ((flags & AT_EMPTY_PATH) == 0) {
                 return LinuxError.NO_ENTRY;
             }
-            if ((int) folder != Open.HERE) {
+            if ((int) folder != AT_FDCWD) {
                 return status(thread.process, (int) folder, thread, to);
             }
         }
         String path = Paths.absolute(thread.process, folder, name);
-        boolean follows = (flags & Open.OF_LINK) == 0;
+        boolean follows = (flags & AT_SYMLINK_NOFOLLOW) == 0;
         byte[] provided = program.equipment.files().get(path);
         int file =
                 provided != null

@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+
+import dev.ordeal.virtual.kernel.abi.Structs.InotifyEvent;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashMap;
@@ -8,7 +11,6 @@ import java.util.Map;
 
 /// News of changed files (`inotify`). The kernel collects them in a real one, to which the program adds what it watches.
 final class FileNews extends Description {
-    private static final int HEAD_BYTES = 16;
     private static final Scratch NEWS = new Scratch(64 << 10);
 
     private final int real = Linux.newsOfFiles();
@@ -38,7 +40,7 @@ final class FileNews extends Description {
 
     @Override
     int ready() {
-        return available() > 0 ? IN : 0;
+        return available() > 0 ? POLLIN : 0;
     }
 
     @Override
@@ -51,11 +53,13 @@ final class FileNews extends Description {
         if (size > 0) {
             byte[] bytes = NEWS.bytes((int) size);
             ByteBuffer news = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-            for (int at = 0; at < size; at += HEAD_BYTES + news.getInt(at + 12)) {
-                int rename = news.getInt(at + 8);
+            for (int at = 0;
+                    at < size;
+                    at += InotifyEvent.SIZE + news.getInt(at + InotifyEvent.LEN)) {
+                int rename = news.getInt(at + InotifyEvent.COOKIE);
                 if (rename != 0) {
                     int own = renames.computeIfAbsent(rename, each -> renames.size() + 1);
-                    news.putInt(at + 8, own);
+                    news.putInt(at + InotifyEvent.COOKIE, own);
                 }
             }
             memory.scatter(to, bytes);

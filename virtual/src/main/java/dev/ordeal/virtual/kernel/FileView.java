@@ -1,5 +1,26 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_EMPTY_PATH;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_SYMLINK_NOFOLLOW;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NOFOLLOW;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_PATH;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.RESOLVE_IN_ROOT;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_CUR;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_SET;
+import static dev.ordeal.virtual.kernel.abi.FileType.S_IFBLK;
+import static dev.ordeal.virtual.kernel.abi.FileType.S_IFCHR;
+import static dev.ordeal.virtual.kernel.abi.FileType.S_IFDIR;
+import static dev.ordeal.virtual.kernel.abi.FileType.S_IFIFO;
+import static dev.ordeal.virtual.kernel.abi.FileType.S_IFMT;
+import static dev.ordeal.virtual.kernel.abi.FileType.S_IFREG;
+
+import dev.ordeal.virtual.kernel.abi.Structs.Dirent64;
+import dev.ordeal.virtual.kernel.abi.Structs.OpenHow;
+import dev.ordeal.virtual.kernel.abi.Structs.Stat;
+import dev.ordeal.virtual.kernel.abi.Structs.Statx;
+import dev.ordeal.virtual.kernel.abi.Structs.Timespec;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -38,23 +59,13 @@ final class FileView {
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares or changes it.
     private record Entry(String name, byte type, Inode inode, byte[] bytes) {}
 
-    private static final int NO_FOLLOW = 0x2_0000;
-    private static final int EMPTY_PATH = 0x1000;
-    private static final int IN_ROOT = 0x10;
-    private static final int STATUS_BYTES = 144;
-    private static final int STATUS_X_BYTES = 256;
     private static final int FIRST_NUMBER = 1_000;
-    private static final int KIND = 0xf000;
-    private static final int NAMED_PIPE = 0x1000;
-    private static final int DEVICE = 0x2000;
-    private static final int FOLDER = 0x4000;
-    private static final int DISK = 0x6000;
-    private static final int FILE = 0x8000;
+
     private static final int BLOCK_BYTES = 4096;
 
-    private static final Scratch STATUS = new Scratch(STATUS_X_BYTES);
+    private static final Scratch STATUS = new Scratch(Statx.SIZE);
     private static final Scratch NAMES = new Scratch(64 << 10);
-    private static final Scratch HOW = new Scratch(24);
+    private static final Scratch HOW = new Scratch(OpenHow.SIZE);
 
     private final Map<Inode, Times> times = new HashMap<>();
     private final Map<Inode, Integer> numbers = new HashMap<>();
@@ -73,14 +84,14 @@ final class FileView {
         }
         String ofProcess = KernelFiles.real(process, path, follows);
         if (ofProcess != null) {
-            return Linux.open(ofProcess, Open.PATH_ONLY | (follows ? 0 : NO_FOLLOW));
+            return Linux.open(ofProcess, O_PATH | (follows ? 0 : O_NOFOLLOW));
         }
-        int root = Linux.open("/proc/" + process.id + "/root", Open.PATH_ONLY);
+        int root = Linux.open("/proc/" + process.id + "/root", O_PATH);
         if (root < 0) {
             return root;
         }
-        HOW.putLong(0, Open.PATH_ONLY | Open.CLOSES_ON_EXEC | (follows ? 0 : NO_FOLLOW))
-                .putLong(16, IN_ROOT);
+        HOW.putLong(OpenHow.FLAGS, O_PATH | O_CLOEXEC | (follows ? 0 : O_NOFOLLOW))
+                .putLong(OpenHow.RESOLVE, RESOLVE_IN_ROOT);
         int found = findBelow(root, path);
         Linux.close(root);
         return found;
@@ -89,7 +100,9 @@ final class FileView {
     /// Linux gives up at `..` if anything on the real machine was renamed or mounted meanwhile.
     private static int findBelow(int root, String path) {
         for (Waiting waiting = new Waiting(); ; ) {
-            long found = Linux.call(SystemCall.OPENAT2, root, Linux.path(path), HOW.address, 24);
+            long found =
+                    Linux.call(
+                            SystemCall.OPENAT2, root, Linux.path(path), HOW.address, OpenHow.SIZE);
             if (found != LinuxError.AGAIN) {
                 return (int) found;
             }
@@ -99,33 +112,33 @@ final class FileView {
 
     /// Whether a descriptor of this supervisor is a plain file.
     static boolean isFile(int file) {
-        return status(file) == 0 && (STATUS.getInt(24) & KIND) == FILE;
+        return status(file) == 0 && (STATUS.getInt(Stat.ST_MODE) & S_IFMT) == S_IFREG;
     }
 
     /// Which file a descriptor of this supervisor is.
     static Inode inode(int file) {
         long unused = status(file);
-        return new Inode(STATUS.getLong(0), STATUS.getLong(8));
+        return new Inode(STATUS.getLong(Stat.ST_DEV), STATUS.getLong(Stat.ST_INO));
     }
 
     static long size(int file) {
-        return status(file) < 0 ? 0 : STATUS.getLong(48);
+        return status(file) < 0 ? 0 : STATUS.getLong(Stat.ST_SIZE);
     }
 
     /// Which file a name on the real disk is. A link stands for itself.
     static Inode inode(Path path) {
         long unused = status(path);
-        return new Inode(STATUS.getLong(0), STATUS.getLong(8));
+        return new Inode(STATUS.getLong(Stat.ST_DEV), STATUS.getLong(Stat.ST_INO));
     }
 
     static Kind kind(Path path) {
         if (status(path) < 0) {
             return Kind.MISSING;
         }
-        return switch (STATUS.getInt(24) & KIND) {
-            case FILE -> Kind.FILE;
-            case FOLDER -> Kind.FOLDER;
-            case NAMED_PIPE -> Kind.PIPE;
+        return switch (STATUS.getInt(Stat.ST_MODE) & S_IFMT) {
+            case S_IFREG -> Kind.FILE;
+            case S_IFDIR -> Kind.FOLDER;
+            case S_IFIFO -> Kind.PIPE;
             default -> Kind.OTHER;
         };
     }
@@ -134,24 +147,26 @@ final class FileView {
     static boolean isPipeOrDevice(LinuxProcess process, String path) {
         String real = "/proc/" + process.id + "/root" + path;
         if (Paths.isTooLong(real)
-                || Linux.call(SystemCall.STAT, Linux.path(real), STATUS.address, 0) < 0) {
+                || Linux.call(SystemCall.NEWFSTATAT, AT_FDCWD, Linux.path(real), STATUS.address, 0)
+                        < 0) {
             return false;
         }
-        int kind = STATUS.getInt(24) & KIND;
-        return kind == NAMED_PIPE || kind == DEVICE || kind == DISK;
+        int kind = STATUS.getInt(Stat.ST_MODE) & S_IFMT;
+        return kind == S_IFIFO || kind == S_IFCHR || kind == S_IFBLK;
     }
 
     private static long status(Path path) {
         return Linux.call(
                 SystemCall.NEWFSTATAT,
-                Open.HERE,
+                AT_FDCWD,
                 Linux.path(path.toString()),
                 STATUS.address,
-                Open.OF_LINK);
+                AT_SYMLINK_NOFOLLOW);
     }
 
     private static long status(int file) {
-        return Linux.call(SystemCall.NEWFSTATAT, file, Linux.path(""), STATUS.address, EMPTY_PATH);
+        return Linux.call(
+                SystemCall.NEWFSTATAT, file, Linux.path(""), STATUS.address, AT_EMPTY_PATH);
     }
 
     // What a program asks
@@ -164,20 +179,21 @@ final class FileView {
         if (result < 0) {
             return result;
         }
-        byte[] bytes = STATUS.bytes(STATUS_BYTES);
+        byte[] bytes = STATUS.bytes(Stat.SIZE);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        Inode inode = new Inode(status.getLong(0), status.getLong(8));
-        Times at = times(inode, origin, nanos(status, 88));
-        status.putLong(0, 1).putLong(8, number(inode, origin));
+        Inode inode = new Inode(status.getLong(Stat.ST_DEV), status.getLong(Stat.ST_INO));
+        Times at = times(inode, origin, nanos(status, Stat.ST_MTIM));
+        status.putLong(Stat.ST_DEV, 1).putLong(Stat.ST_INO, number(inode, origin));
         if (origin.isSimulated) {
-            int mode = status.getInt(24);
-            status.putLong(16, links(mode, status.getLong(16), origin)).putLong(56, BLOCK_BYTES);
-            putSize(status, mode, 48, 64);
+            int mode = status.getInt(Stat.ST_MODE);
+            status.putInt(Stat.ST_NLINK, links(mode, status.getInt(Stat.ST_NLINK), origin));
+            status.putInt(Stat.ST_BLKSIZE, BLOCK_BYTES);
+            putSize(status, mode, Stat.ST_SIZE, Stat.ST_BLOCKS);
         }
-        put(status, 72, at.changedNanos);
-        put(status, 88, at.changedNanos);
-        put(status, 104, at.statusNanos);
-        putUsers(process, status, 28);
+        put(status, Stat.ST_ATIM, at.changedNanos);
+        put(status, Stat.ST_MTIM, at.changedNanos);
+        put(status, Stat.ST_CTIM, at.statusNanos);
+        putUsers(process, status, Stat.ST_UID);
         process.memory.put(to, bytes);
         return 0;
     }
@@ -189,40 +205,42 @@ final class FileView {
                         SystemCall.STATX,
                         file,
                         Linux.path(""),
-                        EMPTY_PATH,
+                        AT_EMPTY_PATH,
                         mask,
                         STATUS.address,
                         0);
         if (result < 0) {
             return result;
         }
-        byte[] bytes = STATUS.bytes(STATUS_X_BYTES);
+        byte[] bytes = STATUS.bytes(Statx.SIZE);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Inode inode = inode(file);
-        Times at = times(inode, origin, nanos(status, 112));
-        status.putLong(32, number(inode, origin)).putInt(136, 0).putInt(140, 1).putLong(144, 1);
+        Times at = times(inode, origin, nanos(status, Statx.STX_MTIME));
+        status.putLong(Statx.STX_INO, number(inode, origin)).putLong(Statx.STX_MNT_ID, 1);
+        status.putInt(Statx.STX_DEV_MAJOR, 0).putInt(Statx.STX_DEV_MINOR, 1);
         if (origin.isSimulated) {
-            int mode = status.getShort(28);
-            status.putInt(16, (int) links(mode, status.getInt(16), origin)).putInt(4, BLOCK_BYTES);
-            putSize(status, mode, 40, 48);
+            int mode = status.getShort(Statx.STX_MODE);
+            status.putInt(Statx.STX_NLINK, links(mode, status.getInt(Statx.STX_NLINK), origin));
+            status.putInt(Statx.STX_BLKSIZE, BLOCK_BYTES);
+            putSize(status, mode, Statx.STX_SIZE, Statx.STX_BLOCKS);
         }
-        for (int place : new int[] {64, 80, 112}) {
+        for (int place : new int[] {Statx.STX_ATIME, Statx.STX_BTIME, Statx.STX_MTIME}) {
             put(status, place, at.changedNanos);
         }
-        put(status, 96, at.statusNanos);
-        putUsers(process, status, 20);
+        put(status, Statx.STX_CTIME, at.statusNanos);
+        putUsers(process, status, Statx.STX_UID);
         process.memory.put(to, bytes);
         return 0;
     }
 
     /// Those of `/proc` count the processes of the real machine.
-    private static long links(int mode, long real, Origin origin) {
-        return (mode & KIND) == FOLDER && KernelFiles.isKernels(origin.path) ? 1 : real;
+    private static int links(int mode, int real, Origin origin) {
+        return (mode & S_IFMT) == S_IFDIR && KernelFiles.isKernels(origin.path) ? 1 : real;
     }
 
     /// The size of a folder and the room that a file takes differ between real file systems, and with the moment at which they write.
     private static void putSize(ByteBuffer status, int mode, int sizeAt, int sectorsAt) {
-        long size = (mode & KIND) == FOLDER ? BLOCK_BYTES : status.getLong(sizeAt);
+        long size = (mode & S_IFMT) == S_IFDIR ? BLOCK_BYTES : status.getLong(sizeAt);
         status.putLong(sizeAt, size).putLong(sectorsAt, 8 * Math.ceilDiv(size, BLOCK_BYTES));
     }
 
@@ -233,11 +251,12 @@ final class FileView {
     }
 
     private static long nanos(ByteBuffer from, int at) {
-        return from.getLong(at) * 1_000_000_000L + from.getInt(at + 8);
+        return from.getLong(at) * 1_000_000_000L + from.getInt(at + Timespec.TV_NSEC);
     }
 
     private static void put(ByteBuffer to, int at, long nanos) {
-        to.putLong(at, nanos / 1_000_000_000L).putInt(at + 8, (int) (nanos % 1_000_000_000L));
+        to.putLong(at, nanos / 1_000_000_000L)
+                .putInt(at + Timespec.TV_NSEC, (int) (nanos % 1_000_000_000L));
     }
 
     private Times times(Inode inode, Origin origin, long real) {
@@ -297,7 +316,7 @@ final class FileView {
     /// @param descriptor the program's
     /// @param folder a copy of it, which shares the position
     long names(LinuxProcess process, int descriptor, int folder, long to, int room) {
-        int position = (int) Linux.call(SystemCall.LSEEK, folder, 0, 1);
+        int position = (int) Linux.call(SystemCall.LSEEK, folder, 0, SEEK_CUR);
         int key = process.id * 4096 + descriptor;
         List<Entry> entries = listings.get(key);
         if (position == 0 || entries == null) {
@@ -308,7 +327,7 @@ final class FileView {
                 ByteBuffer.allocate(Math.min(room, 64 << 10)).order(ByteOrder.LITTLE_ENDIAN);
         while (position < entries.size()) {
             Entry each = entries.get(position);
-            int size = (19 + each.bytes.length + 1 + 7) & ~7;
+            int size = (Dirent64.D_NAME + each.bytes.length + 1 + 7) & ~7;
             if (size > out.remaining()) {
                 if (out.position() == 0) {
                     return LinuxError.INVALID;
@@ -320,7 +339,7 @@ final class FileView {
             out.putLong(number(each.inode)).putLong(position).putShort((short) size).put(each.type);
             out.put(each.bytes).position(from + size);
         }
-        long moved = Linux.call(SystemCall.LSEEK, folder, position, 0);
+        long moved = Linux.call(SystemCall.LSEEK, folder, position, SEEK_SET);
         if (moved < 0) {
             return moved;
         }
@@ -332,7 +351,7 @@ final class FileView {
     }
 
     private static List<Entry> read(int folder) {
-        long unused = Linux.call(SystemCall.LSEEK, folder, 0, 0);
+        long unused = Linux.call(SystemCall.LSEEK, folder, 0, SEEK_SET);
         long device = inode(folder).device;
         List<Entry> entries = new ArrayList<>();
         long size;
@@ -340,15 +359,15 @@ final class FileView {
                 > 0) {
             ByteBuffer part =
                     ByteBuffer.wrap(NAMES.bytes((int) size)).order(ByteOrder.LITTLE_ENDIAN);
-            for (int at = 0; at < size; at += part.getShort(at + 16)) {
-                int end = at + 19;
+            for (int at = 0; at < size; at += part.getShort(at + Dirent64.D_RECLEN)) {
+                int end = at + Dirent64.D_NAME;
                 while (part.get(end) != 0) {
                     end++;
                 }
-                byte[] name = java.util.Arrays.copyOfRange(part.array(), at + 19, end);
+                byte[] name = java.util.Arrays.copyOfRange(part.array(), at + Dirent64.D_NAME, end);
                 Inode inode = new Inode(device, part.getLong(at));
                 String text = new String(name, StandardCharsets.ISO_8859_1);
-                entries.add(new Entry(text, part.get(at + 18), inode, name));
+                entries.add(new Entry(text, part.get(at + Dirent64.D_TYPE), inode, name));
             }
         }
         entries.sort(Comparator.comparing(Entry::name));

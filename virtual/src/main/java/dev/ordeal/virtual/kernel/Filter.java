@@ -1,20 +1,29 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDWR;
+import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_ADDFD_FLAG_SETFD;
+import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_IOCTL_NOTIF_ADDFD;
+import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_IOCTL_NOTIF_ID_VALID;
+import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_IOCTL_NOTIF_RECV;
+import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_IOCTL_NOTIF_SEND;
+import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_IOCTL_NOTIF_SET_FLAGS;
+import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_USER_NOTIF_FD_SYNC_WAKE_UP;
+import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_USER_NOTIF_FLAG_CONTINUE;
+
+import dev.ordeal.virtual.kernel.abi.Structs.SeccompData;
+import dev.ordeal.virtual.kernel.abi.Structs.SeccompNotif;
+import dev.ordeal.virtual.kernel.abi.Structs.SeccompNotifAddfd;
+import dev.ordeal.virtual.kernel.abi.Structs.SeccompNotifResp;
 import java.io.IOException;
 
 /// The filter that hands the system calls of a program to this supervisor, and takes the answers.
 final class Filter {
-    // Of ioctl
-    private static final long RECEIVE = 0xC0502100L;
-    private static final long SEND = 0xC0182101L;
-    private static final long IS_VALID = 0x40082102L;
-    private static final long ADD_DESCRIPTOR = 0x40182103L;
-    private static final long SET_FLAGS = 0x40082104L;
-    private static final long WAKES_AT_ONCE = 1;
 
-    private static final Scratch NOTICE = new Scratch(80);
-    private static final Scratch ANSWER = new Scratch(24);
-    private static final Scratch DESCRIPTOR = new Scratch(24);
+    private static final Scratch NOTICE = new Scratch(SeccompNotif.SIZE);
+    private static final Scratch ANSWER = new Scratch(SeccompNotifResp.SIZE);
+    private static final Scratch DESCRIPTOR = new Scratch(SeccompNotifAddfd.SIZE);
 
     /// What the launcher leaves in its table of descriptors.
     private static final int LAUNCHERS_SOCKET = 3;
@@ -31,12 +40,17 @@ final class Filter {
     /// In the network of the machine, which has nothing but interfaces.
     private final int socket;
 
-    private final int devNull = Linux.open("/dev/null", 2);
+    private final int devNull = Linux.open("/dev/null", O_RDWR);
 
     private Filter(int listener, int socket) {
         this.listener = listener;
         this.socket = socket;
-        long unused = Linux.call(SystemCall.IOCTL, listener, SET_FLAGS, WAKES_AT_ONCE);
+        long unused =
+                Linux.call(
+                        SystemCall.IOCTL,
+                        listener,
+                        SECCOMP_IOCTL_NOTIF_SET_FLAGS,
+                        SECCOMP_USER_NOTIF_FD_SYNC_WAKE_UP);
     }
 
     /// Takes over the calls of the program that a launcher starts.
@@ -46,9 +60,9 @@ final class Filter {
         int handle = Linux.process(launcher.id);
         try {
             int refusals = 0;
-            long begun = Linux.clock(1);
+            long begun = Linux.clock(CLOCK_MONOTONIC);
             while (launcher.isAlive()) {
-                if (Linux.clock(1) - begun > Launcher.PATIENCE_NANOS) {
+                if (Linux.clock(CLOCK_MONOTONIC) - begun > Launcher.PATIENCE_NANOS) {
                     launcher.kill();
                     throw new IOException(
                             "a simulated machine did not start within a minute. "
@@ -90,13 +104,15 @@ final class Filter {
     /// @return the number of the thread; negative if it has ended meanwhile
     int receive() {
         NOTICE.clear();
-        return Linux.ioctl(listener, RECEIVE, NOTICE) < 0 ? -1 : NOTICE.getInt(8);
+        return Linux.ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, NOTICE) < 0
+                ? -1
+                : NOTICE.getInt(SeccompNotif.PID);
     }
 
     /// Whether the call that was received last only changes what memory a process has, or reads a link or the machine's name. It is no step of the run: how
     /// often a program makes it depends on trifles, such as the length of a path.
     boolean isAside() {
-        int call = NOTICE.getInt(16);
+        int call = NOTICE.getInt(SeccompNotif.DATA + SeccompData.NR);
         return call == SystemCall.MPROTECT
                 || call == SystemCall.PKEY_MPROTECT
                 || call == SystemCall.MREMAP
@@ -108,25 +124,27 @@ final class Filter {
     /// Tells a thread the call that was received last.
     void tell(LinuxThread thread) {
         for (int i = 0; i < thread.arguments.length; i++) {
-            thread.arguments[i] = NOTICE.getLong(32 + 8 * i);
+            thread.arguments[i] =
+                    NOTICE.getLong(SeccompNotif.DATA + SeccompData.ARGS + Long.BYTES * i);
         }
-        thread.returnsTo = NOTICE.getLong(24);
-        thread.calls(NOTICE.getLong(0), NOTICE.getInt(16));
+        thread.returnsTo = NOTICE.getLong(SeccompNotif.DATA + SeccompData.INSTRUCTION_POINTER);
+        thread.calls(
+                NOTICE.getLong(SeccompNotif.ID), NOTICE.getInt(SeccompNotif.DATA + SeccompData.NR));
     }
 
     void answer(LinuxThread thread, long answer) {
         boolean byKernel = answer == Calls.BY_KERNEL;
-        ANSWER.putLong(0, thread.notification);
-        ANSWER.putLong(8, byKernel || answer < 0 ? 0 : answer);
-        ANSWER.putInt(16, byKernel || answer >= 0 ? 0 : (int) answer);
-        ANSWER.putInt(20, byKernel ? 1 : 0);
-        int unused = Linux.ioctl(listener, SEND, ANSWER);
+        ANSWER.putLong(SeccompNotifResp.ID, thread.notification);
+        ANSWER.putLong(SeccompNotifResp.VAL, byKernel || answer < 0 ? 0 : answer);
+        ANSWER.putInt(SeccompNotifResp.ERROR, byKernel || answer >= 0 ? 0 : (int) answer);
+        ANSWER.putInt(SeccompNotifResp.FLAGS, byKernel ? SECCOMP_USER_NOTIF_FLAG_CONTINUE : 0);
+        int unused = Linux.ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, ANSWER);
     }
 
     /// Whether the kernel still waits for the answer: not if the thread is being killed.
     boolean awaitsAnswer(LinuxThread thread) {
-        ANSWER.putLong(0, thread.notification);
-        return Linux.ioctl(listener, IS_VALID, ANSWER) >= 0;
+        ANSWER.putLong(SeccompNotifResp.ID, thread.notification);
+        return Linux.ioctl(listener, SECCOMP_IOCTL_NOTIF_ID_VALID, ANSWER) >= 0;
     }
 
     /// Gives a thread that has made a call a descriptor.
@@ -134,12 +152,12 @@ final class Filter {
     /// @param real one of this supervisor that looks like it; negative for any
     /// @param at its number; negative: the lowest free one
     int add(LinuxThread thread, int real, boolean closesOnExec, int at) {
-        DESCRIPTOR.putLong(0, thread.notification);
-        DESCRIPTOR.putInt(8, at < 0 ? 0 : 1);
-        DESCRIPTOR.putInt(12, real < 0 ? devNull : real);
-        DESCRIPTOR.putInt(16, Math.max(0, at));
-        DESCRIPTOR.putInt(20, closesOnExec ? 0x80000 : 0);
-        return Linux.ioctl(listener, ADD_DESCRIPTOR, DESCRIPTOR);
+        DESCRIPTOR.putLong(SeccompNotifAddfd.ID, thread.notification);
+        DESCRIPTOR.putInt(SeccompNotifAddfd.FLAGS, at < 0 ? 0 : SECCOMP_ADDFD_FLAG_SETFD);
+        DESCRIPTOR.putInt(SeccompNotifAddfd.SRCFD, real < 0 ? devNull : real);
+        DESCRIPTOR.putInt(SeccompNotifAddfd.NEWFD, Math.max(0, at));
+        DESCRIPTOR.putInt(SeccompNotifAddfd.NEWFD_FLAGS, closesOnExec ? O_CLOEXEC : 0);
+        return Linux.ioctl(listener, SECCOMP_IOCTL_NOTIF_ADDFD, DESCRIPTOR);
     }
 
     int socket() {

@@ -1,5 +1,23 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_BITSET_MATCH_ANY;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_CMP_REQUEUE;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_LOCK_PI;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_LOCK_PI2;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_OWNER_DIED;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_PRIVATE_FLAG;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_REQUEUE;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_TID_MASK;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_TRYLOCK_PI;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_UNLOCK_PI;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_WAIT;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_WAITERS;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_WAIT_BITSET;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_WAKE;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_WAKE_BITSET;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_WAKE_OP;
+
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,25 +25,6 @@ import java.util.Map;
 
 /// Waiting at an address in memory until another thread wakes whoever waits there. The locks of all languages are made of it.
 final class Futexes {
-    private static final int PRIVATE = 128;
-    private static final int WALL_CLOCK = 256;
-    private static final int WAIT = 0;
-    private static final int WAKE = 1;
-    private static final int REQUEUE = 3;
-    private static final int COMPARE_AND_REQUEUE = 4;
-    private static final int WAKE_AND_CHANGE = 5;
-    private static final int WAIT_BITS = 9;
-    private static final int WAKE_BITS = 10;
-    private static final int ALL = -1;
-
-    // Locks that know their owner (`PTHREAD_PRIO_INHERIT`). The word has its number.
-    private static final int LOCK = 6;
-    private static final int UNLOCK = 7;
-    private static final int TRY_LOCK = 8;
-    private static final int LOCK_BY_ANY_CLOCK = 13;
-    private static final int OWNER = 0x3fff_ffff;
-    private static final int OWNER_DIED = 0x4000_0000;
-    private static final int HAS_WAITERS = 0x8000_0000;
 
     /// The same place in the memory of all processes that share it.
     private record Place(String space, long address) {}
@@ -38,8 +37,9 @@ final class Futexes {
         boolean isAtAbandonedLock() {
             int expected = (int) thread.arguments[2];
             return !isGone()
-                    && (expected & (HAS_WAITERS | OWNER_DIED)) == HAS_WAITERS
-                    && thread.memory().i32(thread.arguments[0]) == (HAS_WAITERS | OWNER_DIED);
+                    && (expected & (FUTEX_WAITERS | FUTEX_OWNER_DIED)) == FUTEX_WAITERS
+                    && thread.memory().i32(thread.arguments[0])
+                            == (FUTEX_WAITERS | FUTEX_OWNER_DIED);
         }
     }
 
@@ -48,20 +48,24 @@ final class Futexes {
 
     long call(LinuxThread thread) {
         long[] a = thread.arguments;
-        int operation = (int) a[1] & ~(PRIVATE | WALL_CLOCK);
-        boolean own = (a[1] & PRIVATE) != 0;
+        int operation = (int) a[1] & ~(FUTEX_PRIVATE_FLAG | FUTEX_CLOCK_REALTIME);
+        boolean own = (a[1] & FUTEX_PRIVATE_FLAG) != 0;
         return switch (operation) {
-            case WAIT, WAIT_BITS -> wait(thread, own, operation == WAIT ? ALL : (int) a[5]);
-            case WAKE -> wake(place(thread, a[0], own), (int) a[2], ALL);
-            case WAKE_BITS -> wake(place(thread, a[0], own), (int) a[2], (int) a[5]);
-            case REQUEUE -> requeue(thread, own);
-            case COMPARE_AND_REQUEUE ->
+            case FUTEX_WAIT, FUTEX_WAIT_BITSET ->
+                    wait(
+                            thread,
+                            own,
+                            operation == FUTEX_WAIT ? FUTEX_BITSET_MATCH_ANY : (int) a[5]);
+            case FUTEX_WAKE -> wake(place(thread, a[0], own), (int) a[2], FUTEX_BITSET_MATCH_ANY);
+            case FUTEX_WAKE_BITSET -> wake(place(thread, a[0], own), (int) a[2], (int) a[5]);
+            case FUTEX_REQUEUE -> requeue(thread, own);
+            case FUTEX_CMP_REQUEUE ->
                     thread.memory().i32(a[0]) == (int) a[5]
                             ? requeue(thread, own)
                             : LinuxError.AGAIN;
-            case WAKE_AND_CHANGE -> change(thread, own);
-            case LOCK, LOCK_BY_ANY_CLOCK, TRY_LOCK -> lock(thread, own, operation);
-            case UNLOCK -> unlock(thread, own);
+            case FUTEX_WAKE_OP -> change(thread, own);
+            case FUTEX_LOCK_PI, FUTEX_LOCK_PI2, FUTEX_TRYLOCK_PI -> lock(thread, own, operation);
+            case FUTEX_UNLOCK_PI -> unlock(thread, own);
             default -> LinuxError.NOT_THERE;
         };
     }
@@ -83,8 +87,8 @@ final class Futexes {
         }
         if (a[3] != 0) {
             long time = thread.memory().nanos(a[3]);
-            boolean relative = ((int) a[1] & 127) == WAIT;
-            int clock = (a[1] & WALL_CLOCK) != 0 ? 0 : 1;
+            boolean relative = ((int) a[1] & 127) == FUTEX_WAIT;
+            int clock = (a[1] & FUTEX_CLOCK_REALTIME) != 0 ? 0 : 1;
             LinuxProgram program = thread.process.program;
             thread.waitsUntil(relative ? program.nanos() + time : program.worldTime(clock, time));
         }
@@ -111,31 +115,31 @@ final class Futexes {
         }
         int word = thread.memory().i32(a[0]);
         int number = number(thread);
-        if ((word & OWNER) == 0) {
-            thread.memory().putInt(a[0], number | (word & OWNER_DIED));
+        if ((word & FUTEX_TID_MASK) == 0) {
+            thread.memory().putInt(a[0], number | (word & FUTEX_OWNER_DIED));
             return 0;
         }
-        if ((word & OWNER) == number) {
+        if ((word & FUTEX_TID_MASK) == number) {
             return LinuxError.DEADLOCK;
         }
-        if (operation == TRY_LOCK) {
+        if (operation == FUTEX_TRYLOCK_PI) {
             return LinuxError.AGAIN;
         }
-        thread.memory().putInt(a[0], word | HAS_WAITERS);
+        thread.memory().putInt(a[0], word | FUTEX_WAITERS);
         if (a[3] != 0) {
-            boolean isWall = operation == LOCK || (a[1] & WALL_CLOCK) != 0;
+            boolean isWall = operation == FUTEX_LOCK_PI || (a[1] & FUTEX_CLOCK_REALTIME) != 0;
             long time = thread.memory().nanos(a[3]);
             thread.waitsUntil(thread.process.program.worldTime(isWall ? 0 : 1, time));
         }
         waiting.computeIfAbsent(place(thread, a[0], own), each -> new ArrayDeque<>())
-                .add(new Waiter(thread, thread.callsMade(), ALL));
+                .add(new Waiter(thread, thread.callsMade(), FUTEX_BITSET_MATCH_ANY));
         return Calls.WAITS;
     }
 
     /// Gives a lock to whoever has waited longest.
     private long unlock(LinuxThread thread, boolean own) {
         long at = thread.arguments[0];
-        if ((thread.memory().i32(at) & OWNER) != number(thread)) {
+        if ((thread.memory().i32(at) & FUTEX_TID_MASK) != number(thread)) {
             return LinuxError.NOT_PERMITTED;
         }
         ArrayDeque<Waiter> queue = waiting.get(place(thread, at, own));
@@ -144,7 +148,7 @@ final class Futexes {
             next = queue.remove();
             next = next.isGone() ? null : next;
         }
-        int waiters = queue == null || queue.isEmpty() ? 0 : HAS_WAITERS;
+        int waiters = queue == null || queue.isEmpty() ? 0 : FUTEX_WAITERS;
         thread.memory().putInt(at, next == null ? 0 : number(next.thread) | waiters);
         if (next != null) {
             next.thread.wakeForGood();
@@ -176,8 +180,8 @@ final class Futexes {
 
     /// After a thread has ended, or changed a word that others wait at.
     void wakeAll(LinuxThread by, long address) {
-        int unused = wake(place(by, address, false), Integer.MAX_VALUE, ALL);
-        unused = wake(place(by, address, true), Integer.MAX_VALUE, ALL);
+        int unused = wake(place(by, address, false), Integer.MAX_VALUE, FUTEX_BITSET_MATCH_ANY);
+        unused = wake(place(by, address, true), Integer.MAX_VALUE, FUTEX_BITSET_MATCH_ANY);
     }
 
     /// After a thread has ended: the kernel has marked the robust locks that it had.
@@ -204,7 +208,7 @@ final class Futexes {
         long[] a = thread.arguments;
         Place from = place(thread, a[0], own);
         Place to = place(thread, a[4], own);
-        int count = wake(from, (int) a[2], ALL);
+        int count = wake(from, (int) a[2], FUTEX_BITSET_MATCH_ANY);
         ArrayDeque<Waiter> queue = waiting.get(from);
         for (int moved = 0; queue != null && moved < (int) a[3] && !queue.isEmpty(); moved++) {
             waiting.computeIfAbsent(to, each -> new ArrayDeque<>()).add(queue.remove());
@@ -241,8 +245,10 @@ final class Futexes {
                     case 4 -> old > compared;
                     default -> old >= compared;
                 };
-        int count = wake(place(thread, a[0], own), (int) a[2], ALL);
-        return also ? count + wake(place(thread, a[4], own), (int) a[3], ALL) : count;
+        int count = wake(place(thread, a[0], own), (int) a[2], FUTEX_BITSET_MATCH_ANY);
+        return also
+                ? count + wake(place(thread, a[4], own), (int) a[3], FUTEX_BITSET_MATCH_ANY)
+                : count;
     }
 
     /// Memory that processes share is known by its file: the same lock in all of them.

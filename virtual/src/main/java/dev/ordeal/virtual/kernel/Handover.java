@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGURG;
+
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -134,8 +136,7 @@ final class Handover {
     void looksAgain(LinuxThread thread, Spin spin) {
         if (thread.isToBePreempted) {
             thread.isToBePreempted = false;
-            long unused =
-                    Linux.call(SystemCall.TGKILL, thread.process.id, thread.id, SignalState.URGENT);
+            long unused = Linux.call(SystemCall.TGKILL, thread.process.id, thread.id, SIGURG);
         }
         if (spin.goesRound(thread)) {
             thread.looksAgainIn(spin.pauseNanos());

@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+
 import java.util.List;
 
 /// The standard input of a program: what the tool writes to it.
@@ -9,7 +12,7 @@ final class Input extends Description {
     private boolean ended;
 
     Input() {
-        int[] pipe = Linux.pair(false);
+        int[] pipe = Linux.pipe();
         Linux.close(pipe[1]);
         lookalike = pipe[0];
     }
@@ -31,7 +34,7 @@ final class Input extends Description {
 
     @Override
     int ready() {
-        return (bytes.size() > 0 ? IN : 0) | (ended ? HANGUP : 0);
+        return (bytes.size() > 0 ? POLLIN : 0) | (ended ? POLLHUP : 0);
     }
 
     @Override

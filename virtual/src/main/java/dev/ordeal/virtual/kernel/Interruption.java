@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGCHLD;
+
 /// What a signal does to a call that waits. Mostly the call is answered with a request to restart it, which the kernel heeds after the
 /// handler.
 final class Interruption {
@@ -64,7 +66,7 @@ final class Interruption {
                 continue;
             }
             LinuxThread preferred =
-                    signal == SignalState.CHILD && process.lastMaker != null
+                    signal == SIGCHLD && process.lastMaker != null
                             ? process.lastMaker
                             : process.threads.get(process.id);
             if (preferred == thread

@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -102,13 +105,14 @@ final class KernelFiles {
 
     /// What a process reads at a path; null if the kernel's own file is right.
     static @Nullable String text(LinuxProcess reader, String path) {
-        long up = reader.program.time(1);
+        long up = reader.program.time(CLOCK_MONOTONIC);
         return switch (path) {
             case "/proc/mounts", "/etc/mtab" -> MOUNTS;
             case "/proc/net/if_inet6", "/proc/self/net/if_inet6" -> addresses(reader);
             case "/proc/sys/fs/file-nr" -> "1024\t0\t1048576\n";
             case "/proc/uptime" -> String.format(Locale.ROOT, "%1$.2f %1$.2f\n", up / 1e9);
-            case "/proc/stat" -> work(up / SECOND, (reader.program.time(0) - up) / SECOND);
+            case "/proc/stat" ->
+                    work(up / SECOND, (reader.program.time(CLOCK_REALTIME) - up) / SECOND);
             case "/proc/version" -> "Linux version " + RELEASE + " " + VERSION + "\n";
             case "/proc/sys/kernel/osrelease" -> RELEASE + "\n";
             case "/proc/sys/kernel/version" -> VERSION + "\n";

@@ -1,5 +1,14 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Auxv.AT_SYSINFO_EHDR;
+import static dev.ordeal.virtual.kernel.abi.Elf.SHT_DYNSYM;
+import static dev.ordeal.virtual.kernel.abi.Mman.PROT_EXEC;
+import static dev.ordeal.virtual.kernel.abi.Mman.PROT_READ;
+import static dev.ordeal.virtual.kernel.abi.Mman.PROT_WRITE;
+
+import dev.ordeal.virtual.kernel.abi.Structs.Elf64Ehdr;
+import dev.ordeal.virtual.kernel.abi.Structs.Elf64Shdr;
+import dev.ordeal.virtual.kernel.abi.Structs.Elf64Sym;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -17,10 +26,8 @@ record KernelFunctions(LinuxProcess process, long code) {
     /// @param rights as `mmap` takes them
     record Part(int size, int rights) {}
 
-    static final Part CLOCK = new Part(SharedMemory.PAGE, 3 /* read, write */);
-    static final Part ALL = new Part(SharedMemory.SIZE, 7 /* and carry out */);
-
-    private static final long WHERE = 33; // AT_SYSINFO_EHDR
+    static final Part CLOCK = new Part(SharedMemory.PAGE, PROT_READ | PROT_WRITE);
+    static final Part ALL = new Part(SharedMemory.SIZE, PROT_READ | PROT_WRITE | PROT_EXEC);
 
     private static final byte[] CODE = Launcher.resource("clock-x86_64");
     private static final int GET_TIME = 0;
@@ -36,8 +43,8 @@ record KernelFunctions(LinuxProcess process, long code) {
     };
 
     /// For a program that has been loaded, and that the [Tracer] holds; null if this Linux has no such functions.
-    static @Nullable KernelFunctions replaced(LinuxProcess process, Map<Long, Long> facts) {
-        Long base = facts.get(WHERE);
+    static @Nullable KernelFunctions replaced(LinuxProcess process, Map<Integer, Long> facts) {
+        Long base = facts.get(AT_SYSINFO_EHDR);
         if (base == null) {
             return null;
         }
@@ -101,21 +108,19 @@ record KernelFunctions(LinuxProcess process, long code) {
 
     /// The functions in an ELF image, by name.
     private static Map<String, Integer> functions(ByteBuffer image) {
-        int sections = (int) image.getLong(40);
-        int sectionSize = image.getShort(58);
-        int count = image.getShort(60);
+        int sections = (int) image.getLong(Elf64Ehdr.E_SHOFF);
+        int sectionSize = image.getShort(Elf64Ehdr.E_SHENTSIZE);
+        int count = image.getShort(Elf64Ehdr.E_SHNUM);
         Map<String, Integer> functions = new HashMap<>();
         for (int i = 0; i < count; i++) {
             int section = sections + i * sectionSize;
-            if (image.getInt(section + 4) == 11) { // the symbols of a shared object
-                int names =
-                        (int)
-                                image.getLong(
-                                        sections + image.getInt(section + 40) * sectionSize + 24);
-                int from = (int) image.getLong(section + 24);
-                int to = from + (int) image.getLong(section + 32);
-                for (int symbol = from; symbol < to; symbol += 24) {
-                    int value = (int) image.getLong(symbol + 8);
+            if (image.getInt(section + Elf64Shdr.SH_TYPE) == SHT_DYNSYM) {
+                int strtab = sections + image.getInt(section + Elf64Shdr.SH_LINK) * sectionSize;
+                int names = (int) image.getLong(strtab + Elf64Shdr.SH_OFFSET);
+                int from = (int) image.getLong(section + Elf64Shdr.SH_OFFSET);
+                int to = from + (int) image.getLong(section + Elf64Shdr.SH_SIZE);
+                for (int symbol = from; symbol < to; symbol += Elf64Sym.SIZE) {
+                    int value = (int) image.getLong(symbol + Elf64Sym.ST_VALUE);
                     if (value != 0) {
                         functions.put(text(image, names + image.getInt(symbol)), value);
                     }

@@ -1,5 +1,12 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_SETFD;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGCHLD;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIG_IGN;
+import static dev.ordeal.virtual.kernel.abi.Wait.WNOHANG;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,9 +21,6 @@ import java.util.Map;
 /// that met this lock would wait in virtual time, and the same seed would give another run.
 final class Launcher {
     private static final int LONGEST_FAILURE = 4096;
-    private static final int DO_NOT_WAIT = 1;
-    private static final int SET_FLAGS = 2;
-    private static final int IGNORES = 1;
     private static final int NO_CHILD = -10;
     private static final int UNKNOWN_END = 255;
 
@@ -61,8 +65,8 @@ final class Launcher {
     static Launcher start(List<String> arguments, Map<String, String> environment)
             throws IOException {
         keepsExitCodes();
-        int[] pipe = Linux.pair(false);
-        long unused = Linux.call(SystemCall.FCNTL, pipe[1], SET_FLAGS, 0); // It is inherited.
+        int[] pipe = Linux.pipe();
+        long unused = Linux.call(SystemCall.FCNTL, pipe[1], F_SETFD, 0); // It is inherited.
         List<String> command = new ArrayList<>();
         command.addAll(List.of(PROGRAM, "-s", "" + Linux.ownNumber(), "-e", "" + pipe[1]));
         command.addAll(arguments);
@@ -79,16 +83,16 @@ final class Launcher {
 
     /// Whoever started this JVM may have told it to ignore the ends of its children. Then the kernel would drop their exit codes.
     private static void keepsExitCodes() {
-        long unused = Linux.call(SystemCall.RT_SIGACTION, SignalState.CHILD, 0, ACTION.address, 8);
-        if (ACTION.getLong(0) == IGNORES) {
+        long unused = Linux.call(SystemCall.RT_SIGACTION, SIGCHLD, 0, ACTION.address, 8);
+        if (ACTION.getLong(0) == SIG_IGN) {
             ACTION.clear();
-            unused = Linux.call(SystemCall.RT_SIGACTION, SignalState.CHILD, ACTION.address, 0, 8);
+            unused = Linux.call(SystemCall.RT_SIGACTION, SIGCHLD, ACTION.address, 0, 8);
         }
     }
 
     boolean isAlive() {
         if (exitCode < 0) {
-            long ended = Linux.call(SystemCall.WAIT4, id, STATUS.address, DO_NOT_WAIT, 0);
+            long ended = Linux.call(SystemCall.WAIT4, id, STATUS.address, WNOHANG, 0);
             if (ended == id) {
                 int signal = STATUS.getInt(0) & 0x7f;
                 exitCode = signal == 0 ? STATUS.getInt(0) >> 8 & 0xff : 128 + signal;
@@ -106,7 +110,7 @@ final class Launcher {
 
     void kill() {
         if (isAlive()) {
-            long unused = Linux.call(SystemCall.KILL, id, SignalState.KILL, 0);
+            long unused = Linux.call(SystemCall.KILL, id, SIGKILL, 0);
         }
     }
 
@@ -127,8 +131,8 @@ final class Launcher {
     }
 
     private boolean endsInTime() {
-        long begun = Linux.clock(1);
-        while (isAlive() && Linux.clock(1) - begun < PATIENCE_NANOS) {
+        long begun = Linux.clock(CLOCK_MONOTONIC);
+        while (isAlive() && Linux.clock(CLOCK_MONOTONIC) - begun < PATIENCE_NANOS) {
             Linux.sleep(50_000);
         }
         return !isAlive();

@@ -1,5 +1,21 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.MFD_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_DIRECTORY;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NONBLOCK;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.PATH_MAX;
+import static dev.ordeal.virtual.kernel.abi.FileType.S_IFSOCK;
+import static dev.ordeal.virtual.kernel.abi.Ioctl.FIONREAD;
+import static dev.ordeal.virtual.kernel.abi.Mman.MAP_SHARED;
+import static dev.ordeal.virtual.kernel.abi.Mman.PROT_READ;
+import static dev.ordeal.virtual.kernel.abi.Mman.PROT_WRITE;
+import static dev.ordeal.virtual.kernel.abi.Resource.RLIMIT_NOFILE;
+
+import dev.ordeal.virtual.kernel.abi.Structs.Stat;
+import dev.ordeal.virtual.kernel.abi.Structs.Timespec;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Array;
@@ -11,7 +27,6 @@ import java.util.Optional;
 /// The system calls that the supervisor itself makes. All return a negative error instead of setting `errno`. One thread at a time uses
 /// this class: the one that carries the simulation.
 final class Linux {
-    private static final int BYTES_TO_READ = 0x541b;
 
     /// For paths.
     private static final Scratch PATH;
@@ -82,7 +97,7 @@ final class Linux {
 
     /// A file as memory that is shared, to read and to write, as long as this process lives.
     static Scratch map(int file, int size) {
-        long address = call(SystemCall.MMAP, 0, size, 3, 1, file, 0);
+        long address = call(SystemCall.MMAP, 0, size, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
         if (address < 0) {
             throw new IllegalStateException("cannot share memory: error " + -address);
         }
@@ -138,7 +153,7 @@ final class Linux {
     }
 
     static int open(String path, int flags) {
-        return (int) call(SystemCall.OPEN, path(path), flags | Open.CLOSES_ON_EXEC, 0);
+        return (int) call(SystemCall.OPEN, path(path), flags | O_CLOEXEC, 0);
     }
 
     static boolean exists(String path) {
@@ -147,8 +162,11 @@ final class Linux {
 
     /// When a file was last changed in any way, in nanoseconds; 0 if there is none.
     static long changed(String path) {
-        long failure = call(SystemCall.STAT, path(path), SMALL.address, 0);
-        return failure < 0 ? 0 : SMALL.getLong(104) * 1_000_000_000L + SMALL.getLong(112);
+        long failure = call(SystemCall.NEWFSTATAT, AT_FDCWD, path(path), SMALL.address, 0);
+        return failure < 0
+                ? 0
+                : SMALL.getLong(Stat.ST_CTIM) * 1_000_000_000L
+                        + SMALL.getLong(Stat.ST_CTIM + Timespec.TV_NSEC);
     }
 
     /// Reads a part of a file.
@@ -165,7 +183,7 @@ final class Linux {
 
     /// A small file of `/proc`, whole; empty if it is gone. The JDK would read it through classes that the agent leads elsewhere.
     static String text(String path) {
-        int file = open(path, 0);
+        int file = open(path, O_RDONLY);
         if (file < 0) {
             return "";
         }
@@ -181,12 +199,12 @@ final class Linux {
 
     /// Where a symbolic link points to; empty if there is none.
     static String target(String link) {
-        long size = call(SystemCall.READLINK, path(link), SMALL.address, 4096);
+        long size = call(SystemCall.READLINK, path(link), SMALL.address, PATH_MAX);
         return size < 0 ? "" : new String(SMALL.bytes((int) size), StandardCharsets.UTF_8);
     }
 
     static boolean isEmptyFolder(String path) {
-        int folder = open(path, 0x10000 /* O_DIRECTORY */);
+        int folder = open(path, O_DIRECTORY);
         if (folder < 0) {
             return false;
         }
@@ -198,12 +216,12 @@ final class Linux {
 
     /// Makes the file by which a local socket is found.
     static long makeSocket(String path) {
-        return call(SystemCall.MKNOD, path(path), 0140755, 0);
+        return call(SystemCall.MKNOD, path(path), S_IFSOCK | 0755, 0);
     }
 
     /// A descriptor of a new file in memory, at its beginning.
     static int inMemory(byte[] bytes) {
-        int file = (int) call(SystemCall.MEMFD_CREATE, path("ordeal"), 1, 0);
+        int file = (int) call(SystemCall.MEMFD_CREATE, path("ordeal"), MFD_CLOEXEC, 0);
         for (int done = 0; done < bytes.length; ) {
             int size = Math.min(SMALL.size(), bytes.length - done);
             SMALL.put(bytes, done, size);
@@ -252,7 +270,7 @@ final class Linux {
     }
 
     static int mostDescriptors(int process) {
-        long failure = call(SystemCall.PRLIMIT64, process, 7 /* RLIMIT_NOFILE */, 0, SMALL.address);
+        long failure = call(SystemCall.PRLIMIT64, process, RLIMIT_NOFILE, 0, SMALL.address);
         return failure < 0 ? Integer.MAX_VALUE : SMALL.getInt(0);
     }
 
@@ -271,29 +289,26 @@ final class Linux {
         return (SMALL.getInt(4) >> 16 & 1) | (SMALL.getInt(12) >> 16 & 1) << 1;
     }
 
-    /// Both ends of a new pipe, or of a pair of local sockets.
-    static int[] pair(boolean sockets) {
-        long unused =
-                sockets
-                        ? call(SystemCall.SOCKETPAIR, 1, 1 | Open.CLOSES_ON_EXEC, 0, SMALL.address)
-                        : call(SystemCall.PIPE2, SMALL.address, Open.CLOSES_ON_EXEC, 0);
+    /// Both ends of a new pipe.
+    static int[] pipe() {
+        long unused = call(SystemCall.PIPE2, SMALL.address, O_CLOEXEC, 0);
         return new int[] {SMALL.getInt(0), SMALL.getInt(4)};
     }
 
     /// A descriptor from which these signals are read, by whichever process reads.
     static int signals(long wanted) {
         SMALL.putLong(0, wanted);
-        return (int) call(SystemCall.SIGNALFD4, -1, SMALL.address, 8, 0x80800);
+        return (int) call(SystemCall.SIGNALFD4, -1, SMALL.address, 8, O_CLOEXEC | O_NONBLOCK);
     }
 
     /// A descriptor that tells of changed files, and never waits.
     static int newsOfFiles() {
-        return (int) call(SystemCall.INOTIFY_INIT1, Open.NONBLOCKING | Open.CLOSES_ON_EXEC, 0, 0);
+        return (int) call(SystemCall.INOTIFY_INIT1, O_NONBLOCK | O_CLOEXEC, 0, 0);
     }
 
     /// How many bytes can be read from a descriptor.
     static int available(int descriptor) {
-        long result = call(SystemCall.IOCTL, descriptor, BYTES_TO_READ, SMALL.address);
+        long result = call(SystemCall.IOCTL, descriptor, FIONREAD, SMALL.address);
         return result < 0 ? 0 : SMALL.getInt(0);
     }
 

@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDWR;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -165,7 +168,7 @@ final class LinuxProcess {
     /// Its memory as a file, by which also code can be written.
     int memoryFile() {
         if (memoryFile < 0) {
-            memoryFile = Linux.open("/proc/" + id + "/mem", 2);
+            memoryFile = Linux.open("/proc/" + id + "/mem", O_RDWR);
         }
         return memoryFile;
     }
@@ -191,9 +194,9 @@ final class LinuxProcess {
 
     /// Waits for the end of a process that cannot go on.
     void awaitEnd() {
-        long begun = Linux.clock(1);
+        long begun = Linux.clock(CLOCK_MONOTONIC);
         do {
-            if (Linux.clock(1) - begun > LONGEST_END) {
+            if (Linux.clock(CLOCK_MONOTONIC) - begun > LONGEST_END) {
                 throw new IllegalStateException(this + " does not end");
             }
             releasesThreads();

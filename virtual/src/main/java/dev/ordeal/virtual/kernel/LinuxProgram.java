@@ -1,5 +1,11 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME_ALARM;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME_COARSE;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_TAI;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
+
 import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Network;
 import dev.ordeal.virtual.world.Node;
@@ -137,7 +143,7 @@ public final class LinuxProgram extends Node {
         if (bytes > MEMORY_BYTES) {
             says("the program took more than 4 GiB of memory, and was killed");
             for (LinuxProcess each : processes.alive()) {
-                long unused = Linux.call(SystemCall.KILL, each.id, SignalState.KILL, 0);
+                long unused = Linux.call(SystemCall.KILL, each.id, SIGKILL, 0);
             }
         }
     }
@@ -192,7 +198,8 @@ public final class LinuxProgram extends Node {
     /// What one of Linux' clocks shows.
     long time(int clock) {
         return switch (clock) {
-            case 0, 5, 8, 11 -> this.clock.wallNanos();
+            case CLOCK_REALTIME, CLOCK_REALTIME_COARSE, CLOCK_REALTIME_ALARM, CLOCK_TAI ->
+                    this.clock.wallNanos();
             default -> this.clock.monotonicNanos();
         };
     }
@@ -261,7 +268,7 @@ public final class LinuxProgram extends Node {
         if (!over) {
             List<LinuxProcess> killed = processes.alive();
             for (LinuxProcess each : killed) {
-                long unused = Linux.call(SystemCall.KILL, each.id, SignalState.KILL, 0);
+                long unused = Linux.call(SystemCall.KILL, each.id, SIGKILL, 0);
             }
             for (LinuxProcess each : killed) {
                 each.awaitEnd();

@@ -1,5 +1,12 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_CHILD_CLEARTID;
+import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_FILES;
+import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_THREAD;
+import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_VFORK;
+import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_VM;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
+
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -7,12 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// Begins and ends the threads and processes of a program. The kernel does that within the turn of whoever caused it, so that it always
 /// comes at the same moment.
 final class Lives {
-    // Of clone
-    private static final int SHARES_MEMORY = 0x100;
-    private static final int SHARES_DESCRIPTORS = 0x400;
-    private static final int BORROWS_MEMORY = 0x4000;
-    private static final int IS_THREAD = 0x10000;
-    private static final int CLEARS_AT_END = 0x200000;
 
     private final LinuxProgram program;
     private final Filter filter;
@@ -40,26 +41,25 @@ final class Lives {
         long flags =
                 switch (thread.call) {
                     case SystemCall.CLONE -> thread.arguments[0];
-                    case SystemCall.VFORK -> SHARES_MEMORY | BORROWS_MEMORY;
+                    case SystemCall.VFORK -> CLONE_VM | CLONE_VFORK;
                     default -> 0;
                 };
-        long cleared = (flags & CLEARS_AT_END) == 0 ? 0 : thread.arguments[3];
+        long cleared = (flags & CLONE_CHILD_CLEARTID) == 0 ? 0 : thread.arguments[3];
         if (!handover.holds(thread, thread.id)) {
             return !thread.isOver();
         }
         int id = Tracer.message(thread.id);
         Tracer.awaitStop(id);
-        boolean sharesMemory = (flags & SHARES_MEMORY) != 0;
+        boolean sharesMemory = (flags & CLONE_VM) != 0;
         LinuxProcess owner =
-                (flags & IS_THREAD) != 0
+                (flags & CLONE_THREAD) != 0
                         ? thread.process
-                        : processes.child(
-                                thread, id, sharesMemory, (flags & SHARES_DESCRIPTORS) != 0);
+                        : processes.child(thread, id, sharesMemory, (flags & CLONE_FILES) != 0);
         LinuxThread made = processes.add(owner, id);
         made.clearedAtEnd = cleared;
         Tracer.letGo(thread.id);
         boolean goesOn = false;
-        if ((flags & BORROWS_MEMORY) != 0) {
+        if ((flags & CLONE_VFORK) != 0) {
             owner.borrowedFrom = thread;
         } else {
             goesOn = handover.awaitCall(thread);
@@ -79,7 +79,7 @@ final class Lives {
         process.borrowedFrom = null;
         givesBack(parent);
         LinuxThread first = processes.executes(thread);
-        Map<Long, Long> facts = Preparation.facts(process);
+        Map<Integer, Long> facts = Preparation.facts(process);
         KernelFunctions functions = KernelFunctions.replaced(process, facts);
         Preparation.of(process, facts, program.random);
         LoadedProgram.equip(process, program.equipment);
@@ -180,7 +180,7 @@ final class Lives {
                         .findFirst()
                         .orElse(null);
         SignalState state = SignalState.of(process.id, calling == null ? process.id : calling.id);
-        return (state.pending() & SignalState.bit(SignalState.KILL)) != 0
+        return (state.pending() & SignalState.bit(SIGKILL)) != 0
                 || (calling != null && !filter.awaitsAnswer(calling))
                 || process.hasEnded(0);
     }

@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+
 import dev.ordeal.virtual.world.Equipment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -70,7 +72,7 @@ final class LoadedProgram implements Equipment.Loaded {
     }
 
     private int find(String path) {
-        return FileView.find(process, Paths.absolute(process, Open.HERE, path), true);
+        return FileView.find(process, Paths.absolute(process, AT_FDCWD, path), true);
     }
 
     /// The stack begins with a table: the number of arguments, their addresses, those of the environment, and facts from the kernel. The

@@ -1,5 +1,16 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+import static dev.ordeal.virtual.kernel.abi.Sockets.AF_UNIX;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_PEEK;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_DGRAM;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_SEQPACKET;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_STREAM;
+
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -46,7 +57,7 @@ final class LocalSocket extends Socket {
     private boolean isReset;
 
     LocalSocket(LinuxProcess owner, int type) {
-        super(owner.program, SocketName.LOCAL, type);
+        super(owner.program, AF_UNIX, type);
         this.owner = owner;
     }
 
@@ -94,7 +105,7 @@ final class LocalSocket extends Socket {
 
     @Override
     long listen(int most) {
-        if (type() == DATAGRAM) {
+        if (type() == SOCK_DGRAM) {
             return LinuxError.NOT_SUPPORTED;
         }
         if (name.isEmpty() || peer != null) {
@@ -124,7 +135,7 @@ final class LocalSocket extends Socket {
         return name.startsWith("@")
                 ? name
                 : Paths.resolved(
-                        thread.process, Paths.absolute(thread.process, Open.HERE, name), follows);
+                        thread.process, Paths.absolute(thread.process, AT_FDCWD, name), follows);
     }
 
     /// The supervisor makes the file, and is not kept from the real file system as the program is.
@@ -151,7 +162,7 @@ final class LocalSocket extends Socket {
         if (there.type() != type()) {
             return wanted.startsWith("@") ? LinuxError.REFUSED : LinuxError.WRONG_TYPE;
         }
-        if (type() == DATAGRAM) {
+        if (type() == SOCK_DGRAM) {
             peer = there;
             return 0;
         }
@@ -201,15 +212,15 @@ final class LocalSocket extends Socket {
 
     @Override
     int ready() {
-        int ready = readyByEnds(inputShut, outputShut) | (isReset ? ERROR : 0);
+        int ready = readyByEnds(inputShut, outputShut) | (isReset ? POLLERR : 0);
         if (listens) {
-            return ready | (backlog.isEmpty() ? 0 : IN);
+            return ready | (backlog.isEmpty() ? 0 : POLLIN);
         }
-        ready |= arrived.size() > 0 || !packets.isEmpty() ? IN : 0;
+        ready |= arrived.size() > 0 || !packets.isEmpty() ? POLLIN : 0;
         if (peer == null) {
-            return ready | OUT | (type() == STREAM ? HANGUP : 0);
+            return ready | POLLOUT | (type() == SOCK_STREAM ? POLLHUP : 0);
         }
-        return ready | (peer.arrived.room() > 0 || peer.isClosed() ? OUT : 0);
+        return ready | (peer.arrived.room() > 0 || peer.isClosed() ? POLLOUT : 0);
     }
 
     @Override
@@ -221,7 +232,7 @@ final class LocalSocket extends Socket {
 
     @Override
     int available() {
-        if (type() == STREAM) {
+        if (type() == SOCK_STREAM) {
             return arrived.size();
         }
         return packets.isEmpty() ? 0 : packets.element().size;
@@ -229,16 +240,16 @@ final class LocalSocket extends Socket {
 
     @Override
     long receive(Memory memory, List<Memory.Piece> to, int flags, Envelope envelope) {
-        if (peer == null && type() != DATAGRAM) {
-            return type() == STREAM ? LinuxError.INVALID : LinuxError.NOT_CONNECTED;
+        if (peer == null && type() != SOCK_DGRAM) {
+            return type() == SOCK_STREAM ? LinuxError.INVALID : LinuxError.NOT_CONNECTED;
         }
-        if (isReset && (type() == PACKETS || arrived.size() == 0)) {
+        if (isReset && (type() == SOCK_SEQPACKET || arrived.size() == 0)) {
             return -takeError();
         }
         int room = Memory.size(to);
         int size;
         String sender;
-        if (type() == STREAM) {
+        if (type() == SOCK_STREAM) {
             if (arrived.size() == 0) {
                 return inputShut || room == 0 ? 0 : Calls.WAITS;
             }
@@ -247,7 +258,7 @@ final class LocalSocket extends Socket {
         } else {
             Packet packet = packets.peek();
             if (packet == null) {
-                return type() == PACKETS && inputShut ? 0 : noPacket(inputShut, flags);
+                return type() == SOCK_SEQPACKET && inputShut ? 0 : noPacket(inputShut, flags);
             }
             size = packet.size;
             sender = packet.sender;
@@ -256,7 +267,7 @@ final class LocalSocket extends Socket {
         if (!sender.isEmpty()) {
             envelope.sender = SocketName.of(sender);
         }
-        byte[] bytes = (flags & PEEK) == 0 ? take(size) : arrived.peek(size);
+        byte[] bytes = (flags & MSG_PEEK) == 0 ? take(size) : arrived.peek(size);
         memory.scatter(to, bytes);
         return Math.min(bytes.length, room);
     }
@@ -304,13 +315,15 @@ final class LocalSocket extends Socket {
         if (to == null) {
             return LinuxError.NOT_CONNECTED;
         }
-        if (type() == DATAGRAM && to.isClosed()) {
+        if (type() == SOCK_DGRAM && to.isClosed()) {
             return LinuxError.REFUSED;
         }
         if (outputShut || to.inputShut) {
-            return type() == STREAM ? LinuxError.BROKEN_PIPE : Turns.BROKEN_PIPE_WITHOUT_SIGNAL;
+            return type() == SOCK_STREAM
+                    ? LinuxError.BROKEN_PIPE
+                    : Turns.BROKEN_PIPE_WITHOUT_SIGNAL;
         }
-        boolean whole = type() != STREAM;
+        boolean whole = type() != SOCK_STREAM;
         if (whole && bytes.length > ROOM) {
             return LinuxError.TOO_LONG;
         }
@@ -351,7 +364,7 @@ final class LocalSocket extends Socket {
 
     /// The other end of a connection has the opposite directions ended.
     private void tellPeer(boolean input, boolean output) {
-        if (peer != null && type() != DATAGRAM) {
+        if (peer != null && type() != SOCK_DGRAM) {
             peer.inputShut |= output;
             peer.outputShut |= input;
             peer.changed();
@@ -361,7 +374,7 @@ final class LocalSocket extends Socket {
     @Override
     void close() {
         program.localSockets().remove(path, this);
-        if (peer != null && type() != DATAGRAM) {
+        if (peer != null && type() != SOCK_DGRAM) {
             peer.isReset = arrived.size() > 0 || !packets.isEmpty();
         }
         for (LocalSocket each : backlog) {

@@ -1,5 +1,17 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_GETLK;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_OFD_SETLK;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_OFD_SETLKW;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_SETLK;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_SETLKW;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_UNLCK;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_WRLCK;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.LOCK_NB;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_CUR;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_END;
+
+import dev.ordeal.virtual.kernel.abi.Structs.Flock;
 import dev.ordeal.virtual.world.Network;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,20 +27,6 @@ import java.util.regex.Pattern;
 final class Locks {
     private static final Map<Network, Locks> ALL = new WeakHashMap<>();
 
-    // Of flock
-    private static final int DO_NOT_WAIT = 4;
-
-    // Of fcntl
-    private static final int LOOK = 5;
-    private static final int SET = 6;
-    private static final int AWAIT = 7;
-    private static final int SET_FOR_FILE = 37;
-    private static final int AWAIT_FOR_FILE = 38;
-    private static final int EXCLUSIVE = 1;
-    private static final int FREE = 2;
-    private static final int FROM_POSITION = 1;
-    private static final int FROM_END = 2;
-
     /// Stands for whoever has a lock that belongs to an open file.
     private static final int SOMEBODY = -1;
 
@@ -38,7 +36,7 @@ final class Locks {
     private static final Pattern HELD =
             Pattern.compile("(?:POSIX|OFDLCK) +ADVISORY +(READ|WRITE) \\S+ \\S+ (\\d+) (\\d+|EOF)");
 
-    private static final Scratch LOCK = new Scratch(32);
+    private static final Scratch LOCK = new Scratch(Flock.SIZE);
 
     /// A descriptor by which a process has asked for a lock.
     private record Holder(LinuxProcess process, int descriptor) {}
@@ -54,10 +52,10 @@ final class Locks {
 
     /// Whether a command of `fcntl` takes or gives back a lock.
     static boolean isSetBy(int command) {
-        return command == SET
-                || command == AWAIT
-                || command == SET_FOR_FILE
-                || command == AWAIT_FOR_FILE;
+        return command == F_SETLK
+                || command == F_SETLKW
+                || command == F_OFD_SETLK
+                || command == F_OFD_SETLKW;
     }
 
     /// `flock`: the lock belongs to the open file, so the supervisor can take it.
@@ -67,27 +65,28 @@ final class Locks {
         if (file < 0) {
             return Calls.BY_KERNEL;
         }
-        long result = Linux.call(SystemCall.FLOCK, file, a[1] | DO_NOT_WAIT, 0);
+        long result = Linux.call(SystemCall.FLOCK, file, a[1] | LOCK_NB, 0);
         Linux.close(file);
         if (!thread.hasWaited()) {
             givenBack(); // Whoever asks for another kind of lock loses the one that it had.
         }
-        boolean waits = result == LinuxError.AGAIN && (a[1] & DO_NOT_WAIT) == 0;
+        boolean waits = result == LinuxError.AGAIN && (a[1] & LOCK_NB) == 0;
         return waits ? waits(thread, SOMEBODY) : result;
     }
 
     /// `fcntl`: the lock belongs to the process, which asks the kernel when nobody has it.
     long range(LinuxThread thread) {
-        byte[] wanted = thread.memory().bytes(thread.arguments[2], 32);
+        byte[] wanted = thread.memory().bytes(thread.arguments[2], Flock.SIZE);
         int descriptor = (int) thread.arguments[0];
         int file = Linux.copy(thread.process.handle, descriptor);
         if (file < 0) {
             return Calls.BY_KERNEL;
         }
         holders.put(new Holder(thread.process, descriptor), FileView.inode(file));
-        long answer = wanted[0] == FREE ? Calls.BY_KERNEL : take(thread, file, wanted);
+        long answer =
+                wanted[Flock.L_TYPE] == F_UNLCK ? Calls.BY_KERNEL : take(thread, file, wanted);
         Linux.close(file);
-        if (answer != Calls.WAITS && wanted[0] != EXCLUSIVE) {
+        if (answer != Calls.WAITS && wanted[Flock.L_TYPE] != F_WRLCK) {
             givenBack(); // A shared lock may take the place of an exclusive one.
         }
         return answer;
@@ -95,19 +94,19 @@ final class Locks {
 
     private long take(LinuxThread thread, int file, byte[] wanted) {
         int command = (int) thread.arguments[1];
-        LOCK.put(wanted, 0, 32);
-        if (command == AWAIT_FOR_FILE) {
-            long result = Linux.call(SystemCall.FCNTL, file, SET_FOR_FILE, LOCK.address);
+        LOCK.put(wanted, 0, Flock.SIZE);
+        if (command == F_OFD_SETLKW) {
+            long result = Linux.call(SystemCall.FCNTL, file, F_OFD_SETLK, LOCK.address);
             return result == LinuxError.AGAIN ? waits(thread, SOMEBODY) : result;
         }
-        if (command != AWAIT
-                || Linux.call(SystemCall.FCNTL, file, LOOK, LOCK.address) < 0
-                || (LOCK.getInt(0) & 0xffff) == FREE) {
+        if (command != F_SETLKW
+                || Linux.call(SystemCall.FCNTL, file, F_GETLK, LOCK.address) < 0
+                || LOCK.getShort(Flock.L_TYPE) == F_UNLCK) {
             return Calls.BY_KERNEL;
         }
-        int holder = LOCK.getInt(24);
+        int holder = LOCK.getInt(Flock.L_PID);
         if (holder == thread.process.id) {
-            LOCK.put(wanted, 0, 32);
+            LOCK.put(wanted, 0, Flock.SIZE);
             holder = otherHolder(thread.process, file);
         }
         if (holder == NOBODY) {
@@ -119,16 +118,16 @@ final class Locks {
     /// Who else is in the way of the wanted lock. The kernel names only the first lock that it finds, also one of the asking process.
     private int otherHolder(LinuxProcess asking, int file) {
         long start =
-                LOCK.getLong(8)
-                        + switch (LOCK.getInt(0) >> 16) {
-                            case FROM_POSITION -> Linux.call(SystemCall.LSEEK, file, 0, 1);
-                            case FROM_END -> FileView.size(file);
+                LOCK.getLong(Flock.L_START)
+                        + switch (LOCK.getShort(Flock.L_WHENCE)) {
+                            case SEEK_CUR -> Linux.call(SystemCall.LSEEK, file, 0, SEEK_CUR);
+                            case SEEK_END -> FileView.size(file);
                             default -> 0;
                         };
-        long length = LOCK.getLong(16);
+        long length = LOCK.getLong(Flock.L_LEN);
         long first = start + Math.min(0, length);
         long last = length == 0 ? Long.MAX_VALUE : start + Math.max(0, length) - 1;
-        boolean isExclusive = (LOCK.getInt(0) & 0xffff) == EXCLUSIVE;
+        boolean isExclusive = LOCK.getShort(Flock.L_TYPE) == F_WRLCK;
         FileView.Inode inode = FileView.inode(file);
         for (Holder each : holders.keySet()) {
             if (each.process == asking || !inode.equals(holders.get(each))) {

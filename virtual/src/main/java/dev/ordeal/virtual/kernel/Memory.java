@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.IOV_MAX;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.Charset;
@@ -168,7 +170,7 @@ record Memory(int process) {
     record Piece(long address, int size) {}
 
     java.util.List<Piece> pieces(long address, int count) {
-        if (count < 0 || count > 1024) {
+        if (count < 0 || count > IOV_MAX) {
             throw new BadAddress(address);
         }
         ByteBuffer list = structure(address, 16 * count);

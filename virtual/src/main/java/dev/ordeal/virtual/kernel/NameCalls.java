@@ -1,5 +1,19 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_REMOVEDIR;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_SYMLINK_FOLLOW;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_ACCMODE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CREAT;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_EXCL;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NOFOLLOW;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_PATH;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_TMPFILE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_TRUNC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.RENAME_EXCHANGE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.RENAME_NOREPLACE;
+
 import dev.ordeal.virtual.world.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,19 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// The names that programs make, change and delete on the disk of their machine. The disk is told before the kernel does it, and so must
 /// not hear of a call that is going to fail.
 final class NameCalls {
-    // Of open
-    private static final int WRITES = 0x3;
-    private static final int CREATES = 0x40;
-    private static final int ONLY_NEW = 0x80;
-    private static final int TRUNCATES = 0x200;
-    private static final int CHANGES = WRITES | CREATES | TRUNCATES;
-    private static final int NO_FOLLOW = 0x2_0000;
-    private static final int NAMELESS = 0x40_0000;
-
-    private static final int REMOVES_FOLDER = 0x200;
-    private static final int FOLLOWS = 0x400;
-    private static final int DO_NOT_REPLACE = 1;
-    private static final int EXCHANGE = 2;
+    private static final int CHANGES = O_ACCMODE | O_CREAT | O_TRUNC;
 
     private final LinuxProgram program;
     private final Paths paths;
@@ -40,27 +42,26 @@ final class NameCalls {
     long answer(LinuxThread thread) {
         long[] a = thread.arguments;
         return switch (thread.call) {
-            case SystemCall.MKDIR, SystemCall.MKNOD ->
-                    create(thread, name(thread, Open.HERE, a[0]));
+            case SystemCall.MKDIR, SystemCall.MKNOD -> create(thread, name(thread, AT_FDCWD, a[0]));
             case SystemCall.MKDIRAT, SystemCall.MKNODAT -> create(thread, name(thread, a[0], a[1]));
-            case SystemCall.SYMLINK -> create(thread, name(thread, Open.HERE, a[1]));
+            case SystemCall.SYMLINK -> create(thread, name(thread, AT_FDCWD, a[1]));
             case SystemCall.SYMLINKAT -> create(thread, name(thread, a[1], a[2]));
             case SystemCall.LINK ->
-                    link(thread, name(thread, Open.HERE, a[0]), name(thread, Open.HERE, a[1]));
+                    link(thread, name(thread, AT_FDCWD, a[0]), name(thread, AT_FDCWD, a[1]));
             case SystemCall.LINKAT -> {
                 String from = Paths.absolute(thread.process, a[0], thread.memory().text(a[1]));
-                boolean follows = (a[4] & FOLLOWS) != 0;
+                boolean follows = (a[4] & AT_SYMLINK_FOLLOW) != 0;
                 yield link(
                         thread,
                         Paths.resolved(thread.process, from, follows),
                         name(thread, a[2], a[3]));
             }
-            case SystemCall.UNLINK -> delete(thread, name(thread, Open.HERE, a[0]), false);
-            case SystemCall.RMDIR -> delete(thread, name(thread, Open.HERE, a[0]), true);
+            case SystemCall.UNLINK -> delete(thread, name(thread, AT_FDCWD, a[0]), false);
+            case SystemCall.RMDIR -> delete(thread, name(thread, AT_FDCWD, a[0]), true);
             case SystemCall.UNLINKAT ->
-                    delete(thread, name(thread, a[0], a[1]), (a[2] & REMOVES_FOLDER) != 0);
+                    delete(thread, name(thread, a[0], a[1]), (a[2] & AT_REMOVEDIR) != 0);
             case SystemCall.RENAME ->
-                    rename(thread, name(thread, Open.HERE, a[0]), name(thread, Open.HERE, a[1]), 0);
+                    rename(thread, name(thread, AT_FDCWD, a[0]), name(thread, AT_FDCWD, a[1]), 0);
             case SystemCall.RENAMEAT ->
                     rename(thread, name(thread, a[0], a[1]), name(thread, a[2], a[3]), 0);
             case SystemCall.RENAMEAT2 ->
@@ -79,13 +80,13 @@ final class NameCalls {
         if (!changes && pipes.isEmpty() && !FileView.isPipeOrDevice(thread.process, name)) {
             return Calls.BY_KERNEL;
         }
-        if ((flags & (NAMELESS | ONLY_NEW)) == NAMELESS) {
+        if ((flags & (O_TMPFILE | O_EXCL)) == O_TMPFILE) {
             program.lacks("O_TMPFILE for files that get a name later");
             return LinuxError.NOT_SUPPORTED;
         }
-        boolean creates = (flags & CREATES) != 0;
-        boolean onlyNew = creates && (flags & ONLY_NEW) != 0;
-        String found = Paths.resolved(thread.process, name, !onlyNew && (flags & NO_FOLLOW) == 0);
+        boolean creates = (flags & O_CREAT) != 0;
+        boolean onlyNew = creates && (flags & O_EXCL) != 0;
+        String found = Paths.resolved(thread.process, name, !onlyNew && (flags & O_NOFOLLOW) == 0);
         Path path = paths.onDisk(found);
         if (path == null) {
             return outside(thread.process, found, flags);
@@ -96,7 +97,7 @@ final class NameCalls {
             return pipes.open(thread, pipe, path.toString(), flags);
         }
         boolean isNew = creates && kind == FileView.Kind.MISSING;
-        boolean truncates = (flags & TRUNCATES) != 0;
+        boolean truncates = (flags & O_TRUNC) != 0;
         if (!changes || !(isNew || (kind == FileView.Kind.FILE && !onlyNew))) {
             return Calls.BY_KERNEL;
         }
@@ -117,7 +118,7 @@ final class NameCalls {
     /// anybody use pipes and devices, behind which is the real machine.
     private long outside(LinuxProcess process, String name, long flags) {
         boolean isFile = name.startsWith("/") && !name.endsWith(" (deleted)");
-        if (!isFile || (flags & Open.PATH_ONLY) != 0 || KernelFiles.isWritable(name)) {
+        if (!isFile || (flags & O_PATH) != 0 || KernelFiles.isWritable(name)) {
             return Calls.BY_KERNEL;
         }
         if (name.equals("/dev/tty")) {
@@ -152,7 +153,7 @@ final class NameCalls {
 
     private void touch(@Nullable Path path) {
         if (path != null && FileView.kind(path) != FileView.Kind.MISSING) {
-            view.changed(FileView.inode(path), program.time(0));
+            view.changed(FileView.inode(path), program.time(CLOCK_REALTIME));
         }
     }
 
@@ -221,7 +222,7 @@ final class NameCalls {
     }
 
     private long rename(LinuxThread thread, String fromName, String toName, int flags) {
-        if ((flags & ~(DO_NOT_REPLACE | EXCHANGE)) != 0) {
+        if ((flags & ~(RENAME_NOREPLACE | RENAME_EXCHANGE)) != 0) {
             program.lacks("RENAME_WHITEOUT");
             return LinuxError.INVALID;
         }
@@ -230,7 +231,7 @@ final class NameCalls {
         if (from == null || to == null || areApart(fromName, toName) || to.startsWith(from)) {
             return Calls.BY_KERNEL;
         }
-        if ((flags & EXCHANGE) != 0) {
+        if ((flags & RENAME_EXCHANGE) != 0) {
             return exchange(thread, from, to);
         }
         boolean isFolder = FileView.kind(from) == FileView.Kind.FOLDER;

@@ -1,12 +1,18 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_ACCMODE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NONBLOCK;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDWR;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_WRONLY;
+
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The pipes of a machine that have names in its folders. The kernel has the names, and nobody waits in it.
 final class NamedPipes {
-    private static final int ACCESS = 0x3;
 
     /// Whoever opens a pipe waits for the other side, which must see it meanwhile.
     private record Opening(PipeEnd end, long call) {}
@@ -33,14 +39,14 @@ final class NamedPipes {
         waiting.entrySet().removeIf(each -> isOver(each.getKey(), each.getValue()));
         Opening opening = waiting.get(thread);
         PipeEnd end = opening == null ? null : opening.end;
-        int access = (int) flags & ACCESS;
-        boolean nonblocking = (flags & Open.NONBLOCKING) != 0;
+        int access = (int) flags & O_ACCMODE;
+        boolean nonblocking = (flags & O_NONBLOCK) != 0;
         if (end == null) {
-            if (access == Open.WRITES && nonblocking && !pipe.hasReader()) {
+            if (access == O_WRONLY && nonblocking && !pipe.hasReader()) {
                 return LinuxError.NO_DEVICE;
             }
-            int real = Linux.open(path, Open.READS_AND_WRITES | Open.NONBLOCKING);
-            end = new PipeEnd(pipe, access != Open.WRITES, access != Open.READS, real);
+            int real = Linux.open(path, O_RDWR | O_NONBLOCK);
+            end = new PipeEnd(pipe, access != O_WRONLY, access != O_RDONLY, real);
             end.nonblocking = nonblocking;
         }
         if (end.isAlone() && !nonblocking) {
@@ -49,7 +55,7 @@ final class NamedPipes {
             return Calls.WAITS;
         }
         waiting.remove(thread);
-        return thread.process.program.open(thread, end, (flags & Open.CLOSES_ON_EXEC) != 0);
+        return thread.process.program.open(thread, end, (flags & O_CLOEXEC) != 0);
     }
 
     /// A signal has ended the wait, or the end of its process.

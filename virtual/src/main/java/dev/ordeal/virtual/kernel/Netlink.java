@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+
 import java.util.List;
 
 /// A socket at which a program asks the kernel about its machine's interfaces, or waits for news of them. The kernel answers, for the
@@ -33,12 +36,12 @@ final class Netlink extends Description {
 
     @Override
     int ready() {
-        return OUT | ((Linux.readable(real, -1, 0) & 1) != 0 ? IN : 0);
+        return POLLOUT | ((Linux.readable(real, -1, 0) & 1) != 0 ? POLLIN : 0);
     }
 
     /// What a call that receives is answered with.
     long receives() {
-        return (ready() & IN) != 0 ? Calls.BY_KERNEL : Calls.WAITS;
+        return (ready() & POLLIN) != 0 ? Calls.BY_KERNEL : Calls.WAITS;
     }
 
     /// What a call that sends is answered with. The kernel has replied when it ends.

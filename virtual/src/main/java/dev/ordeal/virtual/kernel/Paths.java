@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.PATH_MAX;
+
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -23,7 +26,6 @@ final class Paths {
                     "/proc/loadavg");
 
     private static final int MOST_LINKS = 40;
-    private static final int LONGEST_BYTES = 4095;
     private static final char NO_CHARACTER = 0xfffd;
 
     private final Path folder;
@@ -126,7 +128,7 @@ final class Paths {
     }
 
     static boolean isTooLong(String path) {
-        return path.getBytes(StandardCharsets.UTF_8).length > LONGEST_BYTES;
+        return path.getBytes(StandardCharsets.UTF_8).length >= PATH_MAX;
     }
 
     /// Whether a file belongs to the simulation, so that its real times mean nothing.
@@ -179,12 +181,12 @@ final class Paths {
 
     /// What a call means by a descriptor of a folder and a name.
     ///
-    /// @param at the descriptor, or [Open#HERE]
+    /// @param at the descriptor, or `AT_FDCWD`
     static String absolute(LinuxProcess process, long at, String name) {
         if (name.startsWith("/")) {
             return name;
         }
-        String from = "/proc/" + process.id + ((int) at == Open.HERE ? "/cwd" : "/fd/" + (int) at);
+        String from = "/proc/" + process.id + ((int) at == AT_FDCWD ? "/cwd" : "/fd/" + (int) at);
         String folder = Linux.target(from);
         return name.isEmpty() ? folder : folder.equals("/") ? "/" + name : folder + "/" + name;
     }

@@ -1,11 +1,19 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDWR;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_WRONLY;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.PIPE_BUF;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+
 import java.util.Arrays;
 import java.util.List;
 
 /// One end of a pipe, or both: a named pipe can be opened to read and to write.
 final class PipeEnd extends Description {
-    private static final int PAGE = 4096;
 
     final Pipe pipe;
     final boolean reads;
@@ -38,7 +46,7 @@ final class PipeEnd extends Description {
 
     /// The end to read from, and the one to write to.
     static PipeEnd[] pair(boolean nonblocking) {
-        int[] real = Linux.pair(false);
+        int[] real = Linux.pipe();
         Pipe pipe = new Pipe();
         PipeEnd reader = new PipeEnd(pipe, true, false, real[0]);
         PipeEnd writer = new PipeEnd(pipe, false, true, real[1]);
@@ -55,9 +63,9 @@ final class PipeEnd extends Description {
     @Override
     int directions() {
         if (reads && writes) {
-            return Open.READS_AND_WRITES;
+            return O_RDWR;
         }
-        return reads ? Open.READS : Open.WRITES;
+        return reads ? O_RDONLY : O_WRONLY;
     }
 
     @Override
@@ -70,12 +78,12 @@ final class PipeEnd extends Description {
     int ready() {
         int ready = 0;
         if (reads) {
-            ready |= pipe.bytes.size() > 0 ? IN : 0;
-            ready |= hadWriter && !pipe.hasWriter() ? HANGUP : 0;
+            ready |= pipe.bytes.size() > 0 ? POLLIN : 0;
+            ready |= hadWriter && !pipe.hasWriter() ? POLLHUP : 0;
         }
         if (writes) {
-            ready |= pipe.bytes.room() >= PAGE ? OUT : 0;
-            ready |= pipe.hasReader() ? 0 : ERROR;
+            ready |= pipe.bytes.room() >= PIPE_BUF ? POLLOUT : 0;
+            ready |= pipe.hasReader() ? 0 : POLLERR;
         }
         return ready;
     }
@@ -113,7 +121,7 @@ final class PipeEnd extends Description {
 
     /// What fits into a page is written whole or not at all.
     private boolean hasRoom(int size) {
-        return size == 0 || room() >= (size <= PAGE ? size : 1);
+        return size == 0 || room() >= (size <= PIPE_BUF ? size : 1);
     }
 
     @Override

@@ -1,5 +1,12 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLNVAL;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -7,7 +14,6 @@ import java.util.List;
 
 /// Waiting for several descriptors: `epoll`, `poll`, `select`.
 final class PollCalls {
-    private static final int NOT_OPEN = 32;
 
     private final LinuxProgram program;
 
@@ -20,7 +26,7 @@ final class PollCalls {
         return switch (thread.call) {
             case SystemCall.EPOLL_CREATE -> program.open(thread, new EventPoll(), false);
             case SystemCall.EPOLL_CREATE1 ->
-                    program.open(thread, new EventPoll(), (a[0] & Open.CLOSES_ON_EXEC) != 0);
+                    program.open(thread, new EventPoll(), (a[0] & O_CLOEXEC) != 0);
             case SystemCall.EPOLL_CTL ->
                     thread.process.descriptors.get(a[0]) instanceof EventPoll poll
                                     && thread.process.hasOpen((int) a[2])
@@ -84,12 +90,12 @@ final class PollCalls {
             int found = 0;
             Description in = thread.process.descriptors.get(descriptor);
             if (in != null) {
-                found = in.ready() & (wanted | Description.ERROR | Description.HANGUP);
+                found = in.ready() & (wanted | POLLERR | POLLHUP);
                 watched.add(in);
             } else if (descriptor >= 0) {
-                found = wanted & (Description.IN | Description.OUT); // A file is always ready.
+                found = wanted & (POLLIN | POLLOUT); // A file is always ready.
                 if (!thread.process.hasOpen(descriptor)) {
-                    found = NOT_OPEN;
+                    found = POLLNVAL;
                 }
             }
             list.putShort(at + 6, (short) found);
@@ -124,19 +130,19 @@ final class PollCalls {
                 continue;
             }
             Description in = thread.process.descriptors.get(descriptor);
-            int state = Description.IN | Description.OUT;
+            int state = POLLIN | POLLOUT;
             if (in != null) {
                 state = in.ready();
                 watched.add(in);
             } else if (!thread.hasWaited() && !thread.process.hasOpen(descriptor)) {
                 return LinuxError.BAD_DESCRIPTOR;
             }
-            int readable = Description.IN | Description.HANGUP | Description.ERROR;
+            int readable = POLLIN | POLLHUP | POLLERR;
             if (toRead && (state & readable) != 0) {
                 found[0][at] |= (byte) bit;
                 ready++;
             }
-            if (toWrite && (state & (Description.OUT | Description.ERROR)) != 0) {
+            if (toWrite && (state & (POLLOUT | POLLERR)) != 0) {
                 found[1][at] |= (byte) bit;
                 ready++;
             }

@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Auxv.AT_RANDOM;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashMap;
@@ -9,16 +12,15 @@ import java.util.SplittableRandom;
 /// What is changed in the memory of a program before its first instruction, so that nothing reaches it but by system calls: the random
 /// bytes that it starts with, and the processor's counter. [KernelFunctions] does the same for the time.
 final class Preparation {
-    private static final long RANDOM_BYTES = 25;
 
     private static final Scratch CODE = new Scratch(512);
 
     private Preparation() {}
 
     /// Prepares a program that has been loaded, and has not begun.
-    static void of(LinuxProcess process, Map<Long, Long> facts, SplittableRandom random) {
+    static void of(LinuxProcess process, Map<Integer, Long> facts, SplittableRandom random) {
         process.scanned.clear();
-        Long chance = facts.get(RANDOM_BYTES);
+        Long chance = facts.get(AT_RANDOM);
         if (chance != null) {
             byte[] bytes = new byte[16];
             random.nextBytes(bytes);
@@ -28,13 +30,13 @@ final class Preparation {
     }
 
     /// What the kernel tells a new program, by the numbers of `getauxval`.
-    static Map<Long, Long> facts(LinuxProcess process) {
-        int file = Linux.open("/proc/" + process.id + "/auxv", 0);
+    static Map<Integer, Long> facts(LinuxProcess process) {
+        int file = Linux.open("/proc/" + process.id + "/auxv", O_RDONLY);
         ByteBuffer all = ByteBuffer.wrap(Linux.read(file, -1, 1024)).order(ByteOrder.LITTLE_ENDIAN);
         Linux.close(file);
-        Map<Long, Long> facts = new HashMap<>();
+        Map<Integer, Long> facts = new HashMap<>();
         while (all.remaining() >= 16) {
-            facts.put(all.getLong(), all.getLong());
+            facts.put((int) all.getLong(), all.getLong());
         }
         return facts;
     }

@@ -1,16 +1,16 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Wait.P_ALL;
+import static dev.ordeal.virtual.kernel.abi.Wait.P_PGID;
+import static dev.ordeal.virtual.kernel.abi.Wait.P_PID;
+import static dev.ordeal.virtual.kernel.abi.Wait.WNOHANG;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /// Processes, threads, and what a program asks about its machine.
 final class ProcessCalls {
-    private static final int DO_NOT_WAIT = 1;
-
-    // Of waitid
-    private static final int ANY = 0;
-    private static final int ONE = 1;
-    private static final int OF_GROUP = 2;
 
     private final LinuxProgram program;
 
@@ -25,9 +25,9 @@ final class ProcessCalls {
             case SystemCall.WAIT4 -> awaitChild(thread, (int) a[0], a[2], a[3]);
             case SystemCall.WAITID ->
                     switch ((int) a[0]) {
-                        case ANY -> awaitChild(thread, -1, a[3], a[4]);
-                        case ONE -> awaitChild(thread, (int) a[1], a[3], a[4]);
-                        case OF_GROUP -> awaitChild(thread, -(int) a[1], a[3], a[4]);
+                        case P_ALL -> awaitChild(thread, -1, a[3], a[4]);
+                        case P_PID -> awaitChild(thread, (int) a[1], a[3], a[4]);
+                        case P_PGID -> awaitChild(thread, -(int) a[1], a[3], a[4]);
                         default -> LinuxError.INVALID;
                     };
             case SystemCall.SET_TID_ADDRESS -> {
@@ -59,7 +59,7 @@ final class ProcessCalls {
             }
             case SystemCall.SYSINFO -> {
                 ByteBuffer answer = ByteBuffer.allocate(112).order(ByteOrder.LITTLE_ENDIAN);
-                answer.putLong(program.time(1) / 1_000_000_000L);
+                answer.putLong(program.time(CLOCK_MONOTONIC) / 1_000_000_000L);
                 answer.putLong(0).putLong(0).putLong(0); // the load
                 answer.putLong(LinuxProgram.MEMORY_BYTES).putLong(LinuxProgram.MEMORY_BYTES / 2);
                 answer.putShort(80, (short) 1).putInt(104, 1);
@@ -81,7 +81,7 @@ final class ProcessCalls {
     /// @param wanted as `waitpid` has it: a process, -1 for any, 0 for the own group, or another group, negative
     /// @param usage where the program wants to hear how much the child has worked; 0: nowhere
     private long awaitChild(LinuxThread thread, int wanted, long options, long usage) {
-        boolean waits = (options & DO_NOT_WAIT) == 0;
+        boolean waits = (options & WNOHANG) == 0;
         if (!waits && usage == 0) {
             return Calls.BY_KERNEL;
         }

@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGCHLD;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -123,7 +125,7 @@ final class Processes {
         LinuxProcess parent = process.parent;
         if (parent != null
                 && !parent.over
-                && !SignalState.of(parent.id, parent.id).ignores(SignalState.CHILD)) {
+                && !SignalState.of(parent.id, parent.id).ignores(SIGCHLD)) {
             ended.add(process);
         }
         process.ends();

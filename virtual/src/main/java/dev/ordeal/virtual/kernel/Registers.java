@@ -1,5 +1,10 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_GETFPREGS;
+import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_GETREGS;
+import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_PEEKUSER;
+import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_POKEUSER;
+
 /// The registers of a thread that the [Tracer] has stopped, by their places among all.
 final class Registers {
     /// The number of a call before it, and its answer after it.
@@ -14,24 +19,19 @@ final class Registers {
     static final int NEXT_INSTRUCTION = 128;
     static final int STACK_POINTER = 152;
 
-    // Of ptrace
-    private static final int GET = 3;
-    private static final int SET = 6;
-    private static final int GET_GENERAL = 12;
-    private static final int GET_FLOATING = 14;
-
     private static final int GENERAL_BYTES = 216;
     private static final Scratch VALUES = new Scratch(GENERAL_BYTES + 512);
 
     private Registers() {}
 
     static long get(int thread, int register) {
-        long unused = Linux.call(SystemCall.PTRACE, GET, thread, register, VALUES.address);
+        long unused =
+                Linux.call(SystemCall.PTRACE, PTRACE_PEEKUSER, thread, register, VALUES.address);
         return VALUES.getLong(0);
     }
 
     static void set(int thread, int register, long value) {
-        long unused = Linux.call(SystemCall.PTRACE, SET, thread, register, value);
+        long unused = Linux.call(SystemCall.PTRACE, PTRACE_POKEUSER, thread, register, value);
     }
 
     /// Of [#all], those that say where a thread is in its program.
@@ -43,9 +43,9 @@ final class Registers {
     }
 
     static byte[] all(int thread) {
-        long unused = Linux.call(SystemCall.PTRACE, GET_GENERAL, thread, 0, VALUES.address);
+        long unused = Linux.call(SystemCall.PTRACE, PTRACE_GETREGS, thread, 0, VALUES.address);
         long floating = VALUES.address + GENERAL_BYTES;
-        unused = Linux.call(SystemCall.PTRACE, GET_FLOATING, thread, 0, floating);
+        unused = Linux.call(SystemCall.PTRACE, PTRACE_GETFPREGS, thread, 0, floating);
         return VALUES.bytes(VALUES.size());
     }
 }

@@ -25,6 +25,10 @@ final class Scratch {
         return bytes.capacity();
     }
 
+    short getShort(int at) {
+        return bytes.getShort(at);
+    }
+
     int getInt(int at) {
         return bytes.getInt(at);
     }

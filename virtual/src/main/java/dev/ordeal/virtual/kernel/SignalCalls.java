@@ -1,13 +1,20 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NONBLOCK;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGCHLD;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGPIPE;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGURG;
+import static dev.ordeal.virtual.kernel.abi.Signal.SI_TIMER;
+
+import dev.ordeal.virtual.kernel.abi.Structs.Siginfo;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Signals. The kernel keeps them and calls their handlers; what is decided here is when. [Interruption] ends the calls that wait.
 final class SignalCalls {
-    private static final int OF_TIMER = -2;
-    private static final Scratch INFORMATION = new Scratch(128);
+    private static final Scratch INFORMATION = new Scratch(Siginfo.SIZE);
 
     private final LinuxProgram program;
 
@@ -57,8 +64,8 @@ final class SignalCalls {
         }
         long flags = thread.call == SystemCall.SIGNALFD4 ? a[3] : 0;
         SignalDescriptor signals = new SignalDescriptor(thread.process, wanted);
-        signals.nonblocking = (flags & Open.NONBLOCKING) != 0;
-        return program.open(thread, signals, (flags & Open.CLOSES_ON_EXEC) != 0);
+        signals.nonblocking = (flags & O_NONBLOCK) != 0;
+        return program.open(thread, signals, (flags & O_CLOEXEC) != 0);
     }
 
     private static SignalState state(LinuxThread thread) {
@@ -81,7 +88,7 @@ final class SignalCalls {
     private long sends(LinuxThread by) {
         long[] a = by.arguments;
         int signal = (int) a[namesProcessAndThread(by.call) ? 2 : 1];
-        if (by.call == SystemCall.TGKILL && signal == SignalState.URGENT) {
+        if (by.call == SystemCall.TGKILL && signal == SIGURG) {
             return preempts(by.process.thread((int) a[1]));
         }
         return wouldStop(by, (int) a[0], signal)
@@ -160,7 +167,10 @@ final class SignalCalls {
         if (signal == 0 || to.over || isRefused(to, signal)) {
             return;
         }
-        INFORMATION.putInt(0, signal).putInt(8, OF_TIMER).putLong(24, value);
+        INFORMATION
+                .putInt(Siginfo.SI_SIGNO, signal)
+                .putInt(Siginfo.SI_CODE, SI_TIMER)
+                .putLong(Siginfo.SI_VALUE, value);
         LinuxThread receiver = thread == 0 ? null : to.thread(thread);
         long from = INFORMATION.address;
         long unused =
@@ -217,7 +227,7 @@ final class SignalCalls {
 
     /// The kernel tells a parent just after the end of its child, if the parent wants to know.
     private static boolean hears(LinuxProcess parent) {
-        long bit = SignalState.bit(SignalState.CHILD);
+        long bit = SignalState.bit(SIGCHLD);
         SignalState state = SignalState.of(parent.id, parent.id);
         if (((state.blocked() | state.caught()) & bit) == 0) {
             return false;
@@ -231,7 +241,7 @@ final class SignalCalls {
 
     /// A program writes where nobody reads.
     void brokenPipe(LinuxThread thread) {
-        long unused = Linux.call(SystemCall.TGKILL, thread.process.id, thread.id, SignalState.PIPE);
+        long unused = Linux.call(SystemCall.TGKILL, thread.process.id, thread.id, SIGPIPE);
         thread.process.signalsSent++;
     }
 }

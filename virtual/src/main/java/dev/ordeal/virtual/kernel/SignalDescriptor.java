@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+
 import java.util.List;
 
 /// The signals of a process, read from a descriptor (`signalfd`). The kernel has a real one behind it, which carries out the read.
@@ -21,7 +23,7 @@ final class SignalDescriptor extends Description {
 
     @Override
     int ready() {
-        return (SignalState.of(process.id, process.id).pending() & wanted) != 0 ? IN : 0;
+        return (SignalState.of(process.id, process.id).pending() & wanted) != 0 ? POLLIN : 0;
     }
 
     @Override

@@ -1,22 +1,26 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGCHLD;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGCONT;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGSTOP;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGTSTP;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGTTIN;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGTTOU;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGURG;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGWINCH;
+
 /// What the kernel says about the signals of a thread. Each is a set of bits; signal 1 is the lowest.
 ///
 /// @param shared pending for any thread of the process
 /// @param own pending for this thread
 record SignalState(long shared, long own, long blocked, long ignored, long caught) {
-    static final int TRAP = 5;
-    static final int KILL = 9;
-    static final int PIPE = 13;
-    static final int ALARM = 14;
-    static final int CHILD = 17;
-    static final int URGENT = 23;
 
-    /// STOP, TSTP, TTIN, TTOU
-    private static final long STOPPING = bit(19) | bit(20) | bit(21) | bit(22);
+    private static final long STOPPING = bit(SIGSTOP) | bit(SIGTSTP) | bit(SIGTTIN) | bit(SIGTTOU);
 
-    /// Without a handler, these stop a process or do nothing: CHLD, CONT, URG, WINCH.
-    private static final long HARMLESS = STOPPING | bit(17) | bit(18) | bit(23) | bit(28);
+    /// Without a handler, these stop a process or do nothing.
+    private static final long HARMLESS =
+            STOPPING | bit(SIGCHLD) | bit(SIGCONT) | bit(SIGURG) | bit(SIGWINCH);
 
     static long bit(int signal) {
         return signal < 1 || signal > 64 ? 0 : 1L << (signal - 1);
@@ -57,6 +61,7 @@ record SignalState(long shared, long own, long blocked, long ignored, long caugh
     /// Whether the signal ends the process, as far as this thread decides.
     boolean isFatal(int signal) {
         long bit = bit(signal);
-        return signal == KILL || (bit != 0 && ((HARMLESS | blocked | ignored | caught) & bit) == 0);
+        return signal == SIGKILL
+                || (bit != 0 && ((HARMLESS | blocked | ignored | caught) & bit) == 0);
     }
 }

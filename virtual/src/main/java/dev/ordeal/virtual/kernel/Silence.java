@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
+
 /// For how long a thread has made no system call. The time counts in which it works, or waits in the real kernel. A busy machine, or one
 /// that sleeps, adds nothing: a node must not be killed for that.
 final class Silence {
@@ -40,7 +42,7 @@ final class Silence {
                     thread + " has made no system call for " + toldSeconds + " seconds");
         }
         if (toldSeconds >= MOST_SECONDS) {
-            long unused = Linux.call(SystemCall.KILL, thread.process.id, SignalState.KILL, 0);
+            long unused = Linux.call(SystemCall.KILL, thread.process.id, SIGKILL, 0);
         }
     }
 

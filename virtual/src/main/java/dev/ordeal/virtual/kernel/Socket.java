@@ -1,6 +1,18 @@
 package dev.ordeal.virtual.kernel;
 
-import dev.ordeal.virtual.kernel.SocketOption.Level;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLRDHUP;
+import static dev.ordeal.virtual.kernel.abi.Sockets.AF_INET;
+import static dev.ordeal.virtual.kernel.abi.Sockets.AF_INET6;
+import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_IP;
+import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_IPV6;
+import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_TCP;
+import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_UDP;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_DONTWAIT;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_STREAM;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOL_SOCKET;
+
 import dev.ordeal.virtual.world.Host;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -8,14 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /// What sockets of all kinds have in common.
 abstract class Socket extends Description {
-    // Types
-    static final int STREAM = 1;
-    static final int DATAGRAM = 2;
-    static final int PACKETS = 5;
-
-    // Flags of sending and receiving
-    static final int PEEK = 0x2;
-    static final int DO_NOT_WAIT = 0x40;
 
     final LinuxProgram program;
     final SocketOptions options = new SocketOptions();
@@ -88,7 +92,7 @@ abstract class Socket extends Description {
 
     /// Reads into the memory of a program, as [#read] does.
     ///
-    /// @param flags of the call, such as [#PEEK]
+    /// @param flags of the call, such as `MSG_PEEK`
     /// @param envelope is filled with what came with the bytes
     abstract long receive(Memory memory, List<Memory.Piece> to, int flags, Envelope envelope);
 
@@ -99,7 +103,7 @@ abstract class Socket extends Description {
 
     /// What a socket for packets answers if it has none. After the end of its input, only a call that would wait hears of that end.
     long noPacket(boolean inputShut, int flags) {
-        return inputShut && !nonblocking && (flags & DO_NOT_WAIT) == 0 ? 0 : Calls.WAITS;
+        return inputShut && !nonblocking && (flags & MSG_DONTWAIT) == 0 ? 0 : Calls.WAITS;
     }
 
     /// What a poll says of the directions that have ended.
@@ -107,7 +111,7 @@ abstract class Socket extends Description {
         if (!input) {
             return 0;
         }
-        return IN | PEER_CLOSED | (output ? HANGUP : 0);
+        return POLLIN | POLLRDHUP | (output ? POLLHUP : 0);
     }
 
     // Options
@@ -149,16 +153,16 @@ abstract class Socket extends Description {
         if (!SocketName.isInternet(family)) {
             return 0;
         }
-        return type == STREAM ? Level.TCP : Level.UDP;
+        return type == SOCK_STREAM ? IPPROTO_TCP : IPPROTO_UDP;
     }
 
     private boolean hasLevel(int level) {
-        if (level == Level.SOCKET || !SocketName.isInternet(family)) {
-            return level == Level.SOCKET;
+        if (level == SOL_SOCKET || !SocketName.isInternet(family)) {
+            return level == SOL_SOCKET;
         }
-        return level == Level.IP
+        return level == IPPROTO_IP
                 || level == protocol()
-                || (level == Level.IPV6 && family == SocketName.INTERNET_6);
+                || (level == IPPROTO_IPV6 && family == AF_INET6);
     }
 
     long setOption(Memory memory, int level, int number, long from, int size) {
@@ -236,7 +240,7 @@ abstract class Socket extends Description {
 
     /// All addresses of the machine, and any port.
     InetSocketAddress anywhere() {
-        return new InetSocketAddress(family == SocketName.INTERNET ? Host.ANY : Host.ANY_6, 0);
+        return new InetSocketAddress(family == AF_INET ? Host.ANY : Host.ANY_6, 0);
     }
 
     boolean isOnlyIpv6() {

@@ -1,7 +1,32 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NONBLOCK;
+import static dev.ordeal.virtual.kernel.abi.Sockets.AF_NETLINK;
+import static dev.ordeal.virtual.kernel.abi.Sockets.AF_UNIX;
+import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_MPTCP;
+import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_TCP;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_CMSG_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_CTRUNC;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_DONTWAIT;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_ERRQUEUE;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_FASTOPEN;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_NOSIGNAL;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_OOB;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_PEEK;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_TRUNC;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_WAITALL;
+import static dev.ordeal.virtual.kernel.abi.Sockets.NETLINK_SOCK_DIAG;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SCM_RIGHTS;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_DGRAM;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_SEQPACKET;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_STREAM;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOL_SOCKET;
+
 import dev.ordeal.virtual.kernel.Envelope.Note;
-import dev.ordeal.virtual.kernel.SocketOption.Level;
+import dev.ordeal.virtual.kernel.abi.Structs.Cmsghdr;
+import dev.ordeal.virtual.kernel.abi.Structs.Mmsghdr;
+import dev.ordeal.virtual.kernel.abi.Structs.Msghdr;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,34 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Sockets: the simulated network, and connections within a machine.
 final class SocketCalls {
-    private static final int NETLINK = 16;
-    private static final int ABOUT_SOCKETS = 4;
-    private static final int MULTIPATH_TCP = 262;
-
-    // Flags of sending and receiving
-    private static final int URGENT = 0x1;
-    private static final int ALL = 0x100;
-    private static final int ERRORS = 0x2000;
-    private static final int FAST_OPEN = 0x2000_0000;
-    private static final int NO_SIGNAL = 0x4000;
-    private static final int CUT = 0x20;
-    private static final int CONTROL_CUT = 0x8;
-    private static final int GIVEN_CLOSE_ON_EXEC = 0x4000_0000;
-
-    /// The type of a note with descriptors.
-    private static final int DESCRIPTORS = 1;
 
     private static final int MOST_CONTROL = 1 << 16;
-
-    /// The places of a message's parts: the address, its size, the pieces, their number, the flags.
-    private static final int NAME_SIZE = 8;
-
-    private static final int PIECES = 16;
-    private static final int COUNT = 24;
-    private static final int CONTROL = 32;
-    private static final int CONTROL_SIZE = 40;
-    private static final int FLAGS = 48;
-    private static final int MESSAGE = 56;
 
     private final LinuxProgram program;
     private final DescriptorCalls descriptors;
@@ -52,14 +51,13 @@ final class SocketCalls {
             return open(thread);
         }
         if (thread.call == SystemCall.SOCKETPAIR) {
-            if (a[0] != SocketName.LOCAL) {
+            if (a[0] != AF_UNIX) {
                 return LinuxError.NOT_SUPPORTED;
             }
             LocalSocket[] ends = LocalSocket.pair(thread.process, (int) a[1] & 0xf);
-            ends[0].nonblocking = (a[1] & Open.NONBLOCKING) != 0;
+            ends[0].nonblocking = (a[1] & O_NONBLOCK) != 0;
             ends[1].nonblocking = ends[0].nonblocking;
-            return descriptors.pair(
-                    thread, ends[0], ends[1], (a[1] & Open.CLOSES_ON_EXEC) != 0, a[3]);
+            return descriptors.pair(thread, ends[0], ends[1], (a[1] & O_CLOEXEC) != 0, a[3]);
         }
         Description in = thread.process.descriptors.get(a[0]);
         if (in == null) {
@@ -77,7 +75,7 @@ final class SocketCalls {
             case SystemCall.RECVFROM, SystemCall.RECVMSG, SystemCall.RECVMMSG -> {
                 long flags = thread.arguments[thread.call == SystemCall.RECVMSG ? 2 : 3];
                 yield netlink.receives() == Calls.WAITS
-                        ? descriptors.waits(thread, netlink, (flags & Socket.DO_NOT_WAIT) != 0)
+                        ? descriptors.waits(thread, netlink, (flags & MSG_DONTWAIT) != 0)
                         : Calls.BY_KERNEL;
             }
             default -> Calls.BY_KERNEL;
@@ -89,12 +87,11 @@ final class SocketCalls {
         int family = (int) a[0];
         int type = (int) a[1] & 0xf;
         int protocol = (int) a[2];
-        if (family == NETLINK && protocol == ABOUT_SOCKETS) {
+        if (family == AF_NETLINK && protocol == NETLINK_SOCK_DIAG) {
             return LinuxError.NO_PROTOCOL; // The kernel knows none. Programs read the tables then.
         }
-        if (family == NETLINK) {
-            return Netlink.open(
-                    thread, (a[1] & Open.NONBLOCKING) != 0, (a[1] & Open.CLOSES_ON_EXEC) != 0);
+        if (family == AF_NETLINK) {
+            return Netlink.open(thread, (a[1] & O_NONBLOCK) != 0, (a[1] & O_CLOEXEC) != 0);
         }
         Socket made = socket(thread.process, family, type);
         if (made == null) {
@@ -102,27 +99,26 @@ final class SocketCalls {
             return LinuxError.NO_FAMILY;
         }
         // Linux, too, speaks plain TCP where several paths cannot be had.
-        int spoken = protocol == MULTIPATH_TCP ? Level.TCP : protocol;
+        int spoken = protocol == IPPROTO_MPTCP ? IPPROTO_TCP : protocol;
         if (SocketName.isInternet(family) && spoken != 0 && spoken != made.protocol()) {
             program.lacks("sockets of protocol " + protocol);
             return LinuxError.NO_PROTOCOL;
         }
-        made.nonblocking = (a[1] & Open.NONBLOCKING) != 0;
-        return program.open(thread, made, (a[1] & Open.CLOSES_ON_EXEC) != 0);
+        made.nonblocking = (a[1] & O_NONBLOCK) != 0;
+        return program.open(thread, made, (a[1] & O_CLOEXEC) != 0);
     }
 
     private @Nullable Socket socket(LinuxProcess owner, int family, int type) {
-        if (family == SocketName.LOCAL) {
-            boolean isKnown =
-                    type == Socket.STREAM || type == Socket.DATAGRAM || type == Socket.PACKETS;
+        if (family == AF_UNIX) {
+            boolean isKnown = type == SOCK_STREAM || type == SOCK_DGRAM || type == SOCK_SEQPACKET;
             return isKnown ? new LocalSocket(owner, type) : null;
         }
         if (!SocketName.isInternet(family)) {
             return null;
         }
         return switch (type) {
-            case Socket.STREAM -> new TcpSocket(program, family);
-            case Socket.DATAGRAM -> new UdpSocket(program, family);
+            case SOCK_STREAM -> new TcpSocket(program, family);
+            case SOCK_DGRAM -> new UdpSocket(program, family);
             default -> null;
         };
     }
@@ -197,12 +193,12 @@ final class SocketCalls {
             return descriptors.waits(thread, socket, false);
         }
         long flags = thread.call == SystemCall.ACCEPT4 ? a[3] : 0;
-        accepted.nonblocking = (flags & Open.NONBLOCKING) != 0;
+        accepted.nonblocking = (flags & O_NONBLOCK) != 0;
         byte[] from = accepted.remoteName();
         if (from != null) {
             SocketName.put(thread.memory(), a[1], a[2], from);
         }
-        return program.open(thread, accepted, (flags & Open.CLOSES_ON_EXEC) != 0);
+        return program.open(thread, accepted, (flags & O_CLOEXEC) != 0);
     }
 
     // Sending
@@ -212,12 +208,12 @@ final class SocketCalls {
 
     private long send(
             LinuxThread thread, Socket socket, List<Memory.Piece> from, Target to, int flags) {
-        if ((flags & (URGENT | FAST_OPEN)) != 0) {
-            program.lacks((flags & URGENT) != 0 ? "MSG_OOB" : "MSG_FASTOPEN");
+        if ((flags & (MSG_OOB | MSG_FASTOPEN)) != 0) {
+            program.lacks((flags & MSG_OOB) != 0 ? "MSG_OOB" : "MSG_FASTOPEN");
             return LinuxError.NOT_SUPPORTED;
         }
         Memory memory = thread.memory();
-        boolean doesNotWait = (flags & Socket.DO_NOT_WAIT) != 0;
+        boolean doesNotWait = (flags & MSG_DONTWAIT) != 0;
         boolean isNamed = to.name != 0 && to.nameSize != 0;
         long sent;
         if (socket instanceof UdpSocket udp) {
@@ -226,9 +222,7 @@ final class SocketCalls {
                             memory.gather(DescriptorCalls.part(from)),
                             isNamed ? SocketName.internet(memory, to.name) : null,
                             to.notes);
-        } else if (isNamed
-                && socket instanceof LocalSocket local
-                && local.type() == Socket.DATAGRAM) {
+        } else if (isNamed && socket instanceof LocalSocket local && local.type() == SOCK_DGRAM) {
             sent =
                     local.send(
                             thread,
@@ -242,7 +236,7 @@ final class SocketCalls {
             sent = descriptors.write(thread, socket, from, doesNotWait);
         }
         // Whoever asks for no signal gets none.
-        return sent == LinuxError.BROKEN_PIPE && (flags & NO_SIGNAL) != 0
+        return sent == LinuxError.BROKEN_PIPE && (flags & MSG_NOSIGNAL) != 0
                 ? Turns.BROKEN_PIPE_WITHOUT_SIGNAL
                 : sent;
     }
@@ -251,9 +245,10 @@ final class SocketCalls {
         Memory memory = thread.memory();
         int size = controlRoom(memory, message);
         List<Note> notes =
-                size < Note.HEAD
+                size < Cmsghdr.SIZE
                         ? List.of()
-                        : Note.all(memory.structure(memory.i64(message + CONTROL), size));
+                        : Note.all(
+                                memory.structure(memory.i64(message + Msghdr.MSG_CONTROL), size));
         if (socket instanceof LocalSocket local && thread.transferred == 0) {
             local.gives(given(thread.process, notes));
         }
@@ -261,23 +256,25 @@ final class SocketCalls {
                 thread,
                 socket,
                 pieces(memory, message),
-                new Target(memory.i64(message), memory.i32(message + NAME_SIZE), notes),
+                new Target(memory.i64(message), memory.i32(message + Msghdr.MSG_NAMELEN), notes),
                 flags);
     }
 
     private static List<Memory.Piece> pieces(Memory memory, long message) {
-        return memory.pieces(memory.i64(message + PIECES), (int) memory.i64(message + COUNT));
+        return memory.pieces(
+                memory.i64(message + Msghdr.MSG_IOV),
+                (int) memory.i64(message + Msghdr.MSG_IOVLEN));
     }
 
     private static int controlRoom(Memory memory, long message) {
-        return Math.clamp(memory.i64(message + CONTROL_SIZE), 0, MOST_CONTROL);
+        return Math.clamp(memory.i64(message + Msghdr.MSG_CONTROLLEN), 0, MOST_CONTROL);
     }
 
     /// The descriptors that a program sends with a message.
     private static List<Parcels.Content> given(LinuxProcess sender, List<Note> notes) {
         List<Parcels.Content> contents = new ArrayList<>();
         for (Note each : notes) {
-            if (each.is(Level.SOCKET, DESCRIPTORS)) {
+            if (each.is(SOL_SOCKET, SCM_RIGHTS)) {
                 for (ByteBuffer numbers = each.numbers(); numbers.remaining() >= 4; ) {
                     contents.add(content(sender, numbers.getInt()));
                 }
@@ -298,14 +295,14 @@ final class SocketCalls {
     private long sendMessages(LinuxThread thread, Socket socket) {
         long[] a = thread.arguments;
         for (int count = 0; count < (int) a[2]; count++) {
-            long message = a[1] + (long) count * (MESSAGE + 8);
-            int flags = (int) a[3] | (count > 0 ? Socket.DO_NOT_WAIT : 0);
+            long message = a[1] + (long) count * (Mmsghdr.MSG_LEN + 8);
+            int flags = (int) a[3] | (count > 0 ? MSG_DONTWAIT : 0);
             long sent = sendMessage(thread, socket, message, flags);
             if (sent < 0) {
                 return count > 0 ? count : sent;
             }
             Memory memory = thread.memory();
-            memory.putInt(message + MESSAGE, (int) sent);
+            memory.putInt(message + Mmsghdr.MSG_LEN, (int) sent);
             thread.transferred = 0;
             if (sent < Memory.size(pieces(memory, message))) {
                 return count + 1L;
@@ -322,21 +319,21 @@ final class SocketCalls {
             List<Memory.Piece> to,
             int flags,
             Envelope envelope) {
-        if ((flags & ERRORS) != 0) {
+        if ((flags & MSG_ERRQUEUE) != 0) {
             return LinuxError.AGAIN; // The queue of errors is always empty.
         }
-        if ((flags & URGENT) != 0) {
+        if ((flags & MSG_OOB) != 0) {
             return LinuxError.INVALID; // Nothing urgent was sent.
         }
-        boolean waitsForAll = (flags & (ALL | Socket.PEEK | Socket.DO_NOT_WAIT)) == ALL;
-        if (waitsForAll && socket.type() == Socket.STREAM && !socket.nonblocking) {
+        boolean waitsForAll = (flags & (MSG_WAITALL | MSG_PEEK | MSG_DONTWAIT)) == MSG_WAITALL;
+        if (waitsForAll && socket.type() == SOCK_STREAM && !socket.nonblocking) {
             return receiveAll(thread, socket, to);
         }
         long received = socket.receive(thread.memory(), to, flags, envelope);
         if (received == Calls.WAITS) {
-            return descriptors.waits(thread, socket, (flags & Socket.DO_NOT_WAIT) != 0);
+            return descriptors.waits(thread, socket, (flags & MSG_DONTWAIT) != 0);
         }
-        return received >= 0 && (flags & CUT) != 0
+        return received >= 0 && (flags & MSG_TRUNC) != 0
                 ? Math.max(received, envelope.packetSize)
                 : received;
     }
@@ -371,32 +368,32 @@ final class SocketCalls {
         if (received < 0) {
             return received;
         }
-        SocketName.put(memory, memory.i64(message), message + NAME_SIZE, envelope.sender);
+        SocketName.put(memory, memory.i64(message), message + Msghdr.MSG_NAMELEN, envelope.sender);
         List<Parcels.Content> given =
-                socket instanceof LocalSocket local && (flags & Socket.PEEK) == 0
+                socket instanceof LocalSocket local && (flags & MSG_PEEK) == 0
                         ? local.given()
                         : List.of();
-        int cuts = envelope.packetSize > Memory.size(to) ? CUT : 0;
+        int cuts = envelope.packetSize > Memory.size(to) ? MSG_TRUNC : 0;
         byte[] control = {};
         if (!given.isEmpty() || !envelope.notes.isEmpty()) {
             int room = controlRoom(memory, message);
-            int fitting = Math.clamp((room - Note.HEAD) / 4, 0, given.size());
+            int fitting = Math.clamp((room - Cmsghdr.SIZE) / 4, 0, given.size());
             if (fitting > 0) {
                 envelope.notes.add(take(thread, given.subList(0, fitting), flags));
             }
             given.subList(fitting, given.size()).forEach(Parcels.Content::drop);
             control = envelope.control(room);
-            memory.put(memory.i64(message + CONTROL), control);
-            cuts |= fitting < given.size() || envelope.controlSize() > room ? CONTROL_CUT : 0;
+            memory.put(memory.i64(message + Msghdr.MSG_CONTROL), control);
+            cuts |= fitting < given.size() || envelope.controlSize() > room ? MSG_CTRUNC : 0;
         }
-        memory.putLongs(message + CONTROL_SIZE, control.length);
-        memory.putInt(message + FLAGS, cuts);
+        memory.putLongs(message + Msghdr.MSG_CONTROLLEN, control.length);
+        memory.putInt(message + Msghdr.MSG_FLAGS, cuts);
         return received;
     }
 
     /// Gives a program the descriptors that came with a message.
     private Note take(LinuxThread thread, List<Parcels.Content> contents, int flags) {
-        boolean closes = (flags & GIVEN_CLOSE_ON_EXEC) != 0;
+        boolean closes = (flags & MSG_CMSG_CLOEXEC) != 0;
         int[] numbers = new int[contents.size()];
         for (int i = 0; i < numbers.length; i++) {
             Parcels.Content each = contents.get(i);
@@ -407,19 +404,19 @@ final class SocketCalls {
                 each.drop();
             }
         }
-        return new Note(Level.SOCKET, DESCRIPTORS, SocketOptions.ints(numbers));
+        return new Note(SOL_SOCKET, SCM_RIGHTS, SocketOptions.ints(numbers));
     }
 
     private long receiveMessages(LinuxThread thread, Socket socket) {
         long[] a = thread.arguments;
         for (int count = 0; count < (int) a[2]; count++) {
-            long message = a[1] + (long) count * (MESSAGE + 8);
-            int flags = (int) a[3] | (count > 0 ? Socket.DO_NOT_WAIT : 0);
+            long message = a[1] + (long) count * (Mmsghdr.MSG_LEN + 8);
+            int flags = (int) a[3] | (count > 0 ? MSG_DONTWAIT : 0);
             long received = receiveMessage(thread, socket, message, flags);
             if (received < 0) {
                 return count > 0 ? count : received;
             }
-            thread.memory().putInt(message + MESSAGE, (int) received);
+            thread.memory().putInt(message + Mmsghdr.MSG_LEN, (int) received);
         }
         return a[2];
     }

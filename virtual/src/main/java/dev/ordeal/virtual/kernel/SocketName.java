@@ -1,5 +1,12 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Sockets.AF_INET;
+import static dev.ordeal.virtual.kernel.abi.Sockets.AF_INET6;
+import static dev.ordeal.virtual.kernel.abi.Sockets.AF_UNIX;
+
+import dev.ordeal.virtual.kernel.abi.Structs.SockaddrIn;
+import dev.ordeal.virtual.kernel.abi.Structs.SockaddrIn6;
+import dev.ordeal.virtual.kernel.abi.Structs.SockaddrUn;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -11,15 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Addresses of sockets as programs write them in their memory.
 final class SocketName {
-    static final int LOCAL = 1;
-    static final int INTERNET = 2;
-    static final int INTERNET_6 = 10;
 
     /// `::ffff:a.b.c.d`: how IPv6 writes an address of IPv4.
     private static final byte[] MAPPED = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
-
-    private static final int BYTES = 16;
-    private static final int BYTES_6 = 28;
 
     private SocketName() {}
 
@@ -28,20 +29,25 @@ final class SocketName {
     }
 
     static boolean isInternet(int family) {
-        return family == INTERNET || family == INTERNET_6;
+        return family == AF_INET || family == AF_INET6;
     }
 
     /// An address of IPv4 or IPv6. One of IPv4 is the same in both.
     static InetSocketAddress internet(Memory memory, long at) {
-        return internet(memory.bytes(at, family(memory, at) == INTERNET_6 ? 24 : 8));
+        return internet(
+                memory.bytes(
+                        at,
+                        family(memory, at) == AF_INET6
+                                ? SockaddrIn6.SIN6_SCOPE_ID
+                                : SockaddrIn.SIN_ZERO));
     }
 
     static InetSocketAddress internet(byte[] name) {
-        int port = ((name[2] & 0xff) << 8) | (name[3] & 0xff);
+        int port = ByteBuffer.wrap(name).getChar(SockaddrIn.SIN_PORT);
         byte[] address =
-                name[0] == INTERNET_6
-                        ? Arrays.copyOfRange(name, 8, 24)
-                        : Arrays.copyOfRange(name, 4, 8);
+                name[0] == AF_INET6
+                        ? Arrays.copyOfRange(name, SockaddrIn6.SIN6_ADDR, SockaddrIn6.SIN6_SCOPE_ID)
+                        : Arrays.copyOfRange(name, SockaddrIn.SIN_ADDR, SockaddrIn.SIN_ZERO);
         return new InetSocketAddress(address(address), port);
     }
 
@@ -56,7 +62,8 @@ final class SocketName {
 
     /// The path of a local socket; `@` and a name if it is in no folder.
     static String local(Memory memory, long at, int size) {
-        byte[] bytes = memory.bytes(at + 2, Math.max(0, size - 2));
+        byte[] bytes =
+                memory.bytes(at + SockaddrUn.SUN_PATH, Math.max(0, size - SockaddrUn.SUN_PATH));
         if (bytes.length == 0) {
             return "";
         }
@@ -81,8 +88,10 @@ final class SocketName {
 
     /// @param family of the socket, which writes all addresses in its own way
     static byte[] of(int family, @Nullable InetSocketAddress address) {
-        boolean isLong = family == INTERNET_6;
-        ByteBuffer name = ByteBuffer.allocate(isLong ? BYTES_6 : BYTES).order(ByteOrder.BIG_ENDIAN);
+        boolean isLong = family == AF_INET6;
+        ByteBuffer name =
+                ByteBuffer.allocate(isLong ? SockaddrIn6.SIZE : SockaddrIn.SIZE)
+                        .order(ByteOrder.BIG_ENDIAN);
         name.put((byte) family).put((byte) 0);
         if (address != null) {
             name.putShort((short) address.getPort());
@@ -108,13 +117,13 @@ final class SocketName {
                                 ? StandardCharsets.ISO_8859_1
                                 : StandardCharsets.UTF_8);
         if (path.isEmpty()) {
-            return new byte[] {LOCAL, 0};
+            return new byte[] {AF_UNIX, 0};
         }
         byte[] name = new byte[text.length + (path.startsWith("@") ? 2 : 3)];
-        name[0] = LOCAL;
-        System.arraycopy(text, 0, name, 2, text.length);
+        name[0] = AF_UNIX;
+        System.arraycopy(text, 0, name, SockaddrUn.SUN_PATH, text.length);
         if (path.startsWith("@")) {
-            name[2] = 0;
+            name[SockaddrUn.SUN_PATH] = 0;
         }
         return name;
     }

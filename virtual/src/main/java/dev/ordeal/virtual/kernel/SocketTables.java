@@ -1,5 +1,15 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Sockets.AF_INET;
+import static dev.ordeal.virtual.kernel.abi.Sockets.AF_INET6;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_DGRAM;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_STREAM;
+import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_CLOSE;
+import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_ESTABLISHED;
+import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_LISTEN;
+
+import dev.ordeal.virtual.kernel.abi.Structs.SockaddrIn;
+import dev.ordeal.virtual.kernel.abi.Structs.SockaddrIn6;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Locale;
@@ -13,11 +23,6 @@ final class SocketTables {
     private static final Pattern TABLE =
             Pattern.compile("/proc/(?:self/|thread-self/|\\d+/)?net/(tcp|udp)(6?)");
 
-    // States
-    private static final int CONNECTED = 1;
-    private static final int UNCONNECTED = 7;
-    private static final int LISTENS = 10;
-
     private SocketTables() {}
 
     /// What a process reads at a path; null if that is no such table.
@@ -26,8 +31,8 @@ final class SocketTables {
         if (!table.matches()) {
             return null;
         }
-        int type = table.group(1).equals("tcp") ? Socket.STREAM : Socket.DATAGRAM;
-        int family = table.group(2).isEmpty() ? SocketName.INTERNET : SocketName.INTERNET_6;
+        int type = table.group(1).equals("tcp") ? SOCK_STREAM : SOCK_DGRAM;
+        int family = table.group(2).isEmpty() ? AF_INET : AF_INET6;
         int user = reader.users().seen((int) Linux.call(SystemCall.GETUID, 0, 0, 0));
         StringBuilder text = new StringBuilder(head(family));
         int rows = 0;
@@ -40,20 +45,20 @@ final class SocketTables {
     }
 
     private static String head(int family) {
-        boolean isLong = family == SocketName.INTERNET_6;
+        boolean isLong = family == AF_INET6;
         return "  sl  local_address %s   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n"
                 .formatted(isLong ? "remote_address" : "rem_address");
     }
 
     private static boolean isListed(Socket socket) {
-        return socket.type() == Socket.DATAGRAM ? socket.hasPort() : state(socket) != UNCONNECTED;
+        return socket.type() == SOCK_DGRAM ? socket.hasPort() : state(socket) != TCP_CLOSE;
     }
 
     private static int state(Socket socket) {
         if (socket.isListening()) {
-            return LISTENS;
+            return TCP_LISTEN;
         }
-        return socket.remoteName() == null ? UNCONNECTED : CONNECTED;
+        return socket.remoteName() == null ? TCP_CLOSE : TCP_ESTABLISHED;
     }
 
     private static String row(int number, Socket socket, int user) {
@@ -73,9 +78,11 @@ final class SocketTables {
     /// The address stands as numbers of four bytes each, as the processor reads them.
     private static String address(byte[] name) {
         ByteBuffer words = ByteBuffer.wrap(name).order(ByteOrder.LITTLE_ENDIAN);
-        boolean isLong = name[0] == SocketName.INTERNET_6;
+        boolean isLong = name[0] == AF_INET6;
         StringBuilder text = new StringBuilder();
-        for (int at = isLong ? 8 : 4; at < (isLong ? 24 : 8); at += Integer.BYTES) {
+        int from = isLong ? SockaddrIn6.SIN6_ADDR : SockaddrIn.SIN_ADDR;
+        int to = isLong ? SockaddrIn6.SIN6_SCOPE_ID : SockaddrIn.SIN_ZERO;
+        for (int at = from; at < to; at += Integer.BYTES) {
             text.append(String.format(Locale.ROOT, "%08X", words.getInt(at)));
         }
         return text + String.format(Locale.ROOT, ":%04X", SocketName.internet(name).getPort());

@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_SINGLESTEP;
+
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -7,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /// is known by its registers, which [go round][Rounds]. Wherever it was stopped, it is left at the same place of the round, so that runs do not
 /// differ by it. It goes one round further now and then, until it leaves the loop.
 final class Spin {
-    private static final int ONE_INSTRUCTION = 9;
     private static final byte PUSH_FLAGS = (byte) 0x9c;
     private static final int NEAR = 16;
 
@@ -123,7 +124,7 @@ final class Spin {
     }
 
     private static byte @Nullable [] next(LinuxThread thread) {
-        long unused = Linux.call(SystemCall.PTRACE, ONE_INSTRUCTION, thread.id, 0, 0);
+        long unused = Linux.call(SystemCall.PTRACE, PTRACE_SINGLESTEP, thread.id, 0, 0);
         Tracer.awaitStop(thread.id);
         return Tracer.stoppedAtStep() ? registers(thread) : null;
     }

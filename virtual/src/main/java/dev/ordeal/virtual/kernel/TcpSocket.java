@@ -1,5 +1,20 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLRDHUP;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_PEEK;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_STREAM;
+import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_CLOSE;
+import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_CLOSE_WAIT;
+import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_ESTABLISHED;
+import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_FIN_WAIT2;
+import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_LISTEN;
+import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_SYN_SENT;
+
+import dev.ordeal.virtual.kernel.abi.Structs.TcpInfo;
 import dev.ordeal.virtual.world.Binding;
 import dev.ordeal.virtual.world.Endpoint;
 import dev.ordeal.virtual.world.Listener;
@@ -33,7 +48,7 @@ final class TcpSocket extends Socket {
     private boolean inputShut;
 
     TcpSocket(LinuxProgram program, int family) {
-        super(program, family, STREAM);
+        super(program, family, SOCK_STREAM);
     }
 
     private TcpSocket(TcpSocket listening, Endpoint connection) {
@@ -222,20 +237,20 @@ final class TcpSocket extends Socket {
     @Override
     int ready() {
         if (listener != null) {
-            return listener.canAccept() ? IN : 0;
+            return listener.canAccept() ? POLLIN : 0;
         }
         if (connection == null) {
-            return OUT | HANGUP | (failed ? IN | PEER_CLOSED : 0);
+            return POLLOUT | POLLHUP | (failed ? POLLIN | POLLRDHUP : 0);
         }
         if (!connection.isAnswered()) {
             return 0;
         }
         if (connection.isRefused()) {
-            return IN | OUT | ERROR | HANGUP;
+            return POLLIN | POLLOUT | POLLERR | POLLHUP;
         }
-        int ready = (connection.canRead() ? IN : 0) | (connection.canWrite() ? OUT : 0);
+        int ready = (connection.canRead() ? POLLIN : 0) | (connection.canWrite() ? POLLOUT : 0);
         if (connection.isBroken()) {
-            return ready | (toldOfBreak ? 0 : ERROR) | HANGUP | PEER_CLOSED;
+            return ready | (toldOfBreak ? 0 : POLLERR) | POLLHUP | POLLRDHUP;
         }
         return ready | readyByEnds(inputShut || connection.hasEnded(), connection.isOutputShut());
     }
@@ -272,7 +287,7 @@ final class TcpSocket extends Socket {
             }
             return Memory.size(to) == 0 || inputShut || connection.canRead() ? 0 : Calls.WAITS;
         }
-        if ((flags & PEEK) != 0) {
+        if ((flags & MSG_PEEK) != 0) {
             memory.scatter(to, connection.peek(size));
             return size;
         }
@@ -376,35 +391,37 @@ final class TcpSocket extends Socket {
     /// `struct tcp_info`: the state, and the figures of a quiet network. A socket that listens tells of its backlog instead.
     private byte[] info() {
         ByteBuffer info = ByteBuffer.allocate(232).order(ByteOrder.LITTLE_ENDIAN);
-        info.put(0, (byte) state());
+        info.put(TcpInfo.TCPI_STATE, (byte) state());
         if (listener != null) {
-            info.putInt(24, listener.waiting()).putInt(28, listener.most());
+            info.putInt(TcpInfo.TCPI_UNACKED, listener.waiting())
+                    .putInt(TcpInfo.TCPI_SACKED, listener.most());
         } else if (isOpen()) {
             int segment = SocketOption.TCP_MAXSEG.usual;
-            info.putInt(8, 200_000); // microseconds until bytes are sent again
-            info.putInt(16, segment).putInt(20, segment).putInt(84, segment);
-            info.putInt(60, SocketOption.IP_MTU.usual);
-            info.putInt(68, 600).putInt(72, 300); // microseconds there and back, and their spread
-            info.putInt(80, 10); // the window, in segments
+            info.putInt(TcpInfo.TCPI_RTO, 200_000);
+            info.putInt(TcpInfo.TCPI_SND_MSS, segment)
+                    .putInt(TcpInfo.TCPI_RCV_MSS, segment)
+                    .putInt(TcpInfo.TCPI_ADVMSS, segment);
+            info.putInt(TcpInfo.TCPI_PMTU, SocketOption.IP_MTU.usual);
+            info.putInt(TcpInfo.TCPI_RTT, 600).putInt(TcpInfo.TCPI_RTTVAR, 300);
+            info.putInt(TcpInfo.TCPI_SND_CWND, 10);
         }
         return info.array();
     }
 
-    /// As Linux numbers the states of TCP.
     private int state() {
         if (listener != null) {
-            return 10; // LISTEN
+            return TCP_LISTEN;
         }
         if (connection != null && !connection.isAnswered()) {
-            return 2; // SYN_SENT
+            return TCP_SYN_SENT;
         }
         if (connection == null || connection.isRefused() || connection.isBroken()) {
-            return 7; // CLOSE
+            return TCP_CLOSE;
         }
         if (connection.hasEnded()) {
-            return connection.isOutputShut() ? 7 : 8; // CLOSE_WAIT
+            return connection.isOutputShut() ? TCP_CLOSE : TCP_CLOSE_WAIT;
         }
-        return connection.isOutputShut() ? 5 : 1; // FIN_WAIT2, ESTABLISHED
+        return connection.isOutputShut() ? TCP_FIN_WAIT2 : TCP_ESTABLISHED;
     }
 
     @Override

@@ -1,12 +1,18 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_PROCESS_CPUTIME_ID;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_THREAD_CPUTIME_ID;
+import static dev.ordeal.virtual.kernel.abi.Clock.TIMER_ABSTIME;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NONBLOCK;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGALRM;
+
 /// Clocks, sleeping, and timers.
 final class TimeCalls {
-    static final int ABSOLUTE = 1;
 
     // Clocks of the processor. A negative one has the number of a process or thread in it.
-    private static final int OF_PROCESS = 2;
-    private static final int OF_THREAD = 3;
     private static final int NAMES_THREAD = 4;
 
     private static final long TICK = 10_000_000;
@@ -46,13 +52,13 @@ final class TimeCalls {
             case SystemCall.GETTIMEOFDAY -> {
                 looks();
                 if (a[0] != 0) {
-                    memory.putMicros(a[0], program.time(0));
+                    memory.putMicros(a[0], program.time(CLOCK_REALTIME));
                 }
                 yield 0;
             }
             case SystemCall.TIME -> {
                 looks();
-                long seconds = program.time(0) / 1_000_000_000L;
+                long seconds = program.time(CLOCK_REALTIME) / 1_000_000_000L;
                 if (a[0] != 0) {
                     memory.putLongs(a[0], seconds);
                 }
@@ -66,7 +72,7 @@ final class TimeCalls {
             }
             case SystemCall.CLOCK_NANOSLEEP -> {
                 long time = memory.nanos(a[2]);
-                boolean absolute = (a[1] & ABSOLUTE) != 0;
+                boolean absolute = (a[1] & TIMER_ABSTIME) != 0;
                 yield sleep(
                         thread,
                         absolute ? program.worldTime((int) a[0], time) : program.nanos() + time);
@@ -74,26 +80,26 @@ final class TimeCalls {
             case SystemCall.TIMES -> {
                 looks();
                 if (a[0] != 0) {
-                    long own = time(thread, OF_PROCESS);
+                    long own = time(thread, CLOCK_PROCESS_CPUTIME_ID);
                     memory.putLongs(a[0], own / TICK, 0, childrensNanos(process) / TICK, 0);
                 }
-                yield program.time(1) / TICK;
+                yield program.time(CLOCK_MONOTONIC) / TICK;
             }
             case SystemCall.GETRUSAGE -> {
                 looks();
                 long nanos =
                         switch ((int) a[0]) {
                             case -1 -> childrensNanos(process);
-                            case 1 -> time(thread, OF_THREAD);
-                            default -> time(thread, OF_PROCESS);
+                            case 1 -> time(thread, CLOCK_THREAD_CPUTIME_ID);
+                            default -> time(thread, CLOCK_PROCESS_CPUTIME_ID);
                         };
                 putUsage(memory, a[1], nanos);
                 yield 0;
             }
             case SystemCall.TIMERFD_CREATE -> {
                 Alarm timer = new Alarm(program, (int) a[0], () -> {});
-                timer.nonblocking = (a[1] & Open.NONBLOCKING) != 0;
-                yield program.open(thread, timer, (a[1] & Open.CLOSES_ON_EXEC) != 0);
+                timer.nonblocking = (a[1] & O_NONBLOCK) != 0;
+                yield program.open(thread, timer, (a[1] & O_CLOEXEC) != 0);
             }
             case SystemCall.TIMERFD_SETTIME ->
                     process.descriptors.get(a[0]) instanceof Alarm timer
@@ -140,11 +146,12 @@ final class TimeCalls {
 
     /// What a clock shows; negative if there is no such clock. Those of the processor count the virtual time that calls take.
     private long time(LinuxThread asking, int clock) {
-        if (clock >= 0 && clock != OF_PROCESS && clock != OF_THREAD) {
+        if (clock >= 0 && clock != CLOCK_PROCESS_CPUTIME_ID && clock != CLOCK_THREAD_CPUTIME_ID) {
             return program.time(clock);
         }
         asking.countsWork();
-        boolean ofThread = clock == OF_THREAD || (clock < 0 && (clock & NAMES_THREAD) != 0);
+        boolean ofThread =
+                clock == CLOCK_THREAD_CPUTIME_ID || (clock < 0 && (clock & NAMES_THREAD) != 0);
         int number = clock < 0 ? ~(clock >> 3) : 0;
         if (number == 0) {
             return ofThread ? asking.busyNanos : asking.process.busyNanos;
@@ -188,7 +195,7 @@ final class TimeCalls {
         LinuxProcess process = thread.process;
         Memory memory = thread.memory();
         long[] a = thread.arguments;
-        int signal = SignalState.ALARM;
+        int signal = SIGALRM;
         long value = process.timers.size();
         int receiver = 0;
         if (a[1] != 0) {
@@ -211,8 +218,7 @@ final class TimeCalls {
 
     private Alarm alarm(LinuxProcess process) {
         if (process.alarm == null) {
-            process.alarm =
-                    new Alarm(program, 1, () -> program.signals.send(process, SignalState.ALARM));
+            process.alarm = new Alarm(program, 1, () -> program.signals.send(process, SIGALRM));
         }
         return process.alarm;
     }

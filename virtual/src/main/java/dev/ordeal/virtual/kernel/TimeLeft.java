@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.TIMER_ABSTIME;
+
 /// Some calls tell how much of their time they have not waited, and programs go on with that.
 final class TimeLeft {
     private TimeLeft() {}
@@ -10,7 +12,7 @@ final class TimeLeft {
         long to =
                 switch (thread.call) {
                     case SystemCall.NANOSLEEP -> a[1];
-                    case SystemCall.CLOCK_NANOSLEEP -> (a[1] & TimeCalls.ABSOLUTE) == 0 ? a[3] : 0;
+                    case SystemCall.CLOCK_NANOSLEEP -> (a[1] & TIMER_ABSTIME) == 0 ? a[3] : 0;
                     case SystemCall.PPOLL -> a[2];
                     case SystemCall.SELECT, SystemCall.PSELECT6 -> a[4];
                     default -> 0;

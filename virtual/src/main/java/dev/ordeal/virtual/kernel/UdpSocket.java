@@ -1,7 +1,18 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+import static dev.ordeal.virtual.kernel.abi.Sockets.AF_INET;
+import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_IP;
+import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_IPV6;
+import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_UDP;
+import static dev.ordeal.virtual.kernel.abi.Sockets.IPV6_HOPLIMIT;
+import static dev.ordeal.virtual.kernel.abi.Sockets.IPV6_PKTINFO;
+import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_PEEK;
+import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_DGRAM;
+
 import dev.ordeal.virtual.kernel.Envelope.Note;
-import dev.ordeal.virtual.kernel.SocketOption.Level;
 import dev.ordeal.virtual.world.Binding;
 import dev.ordeal.virtual.world.Datagrams;
 import dev.ordeal.virtual.world.Host;
@@ -15,12 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A UDP socket, on the simulated network.
 final class UdpSocket extends Socket {
-    // The types of notes whose number is not that of the option that asks for them
-    private static final int IP_TOS = 1;
-    private static final int IP_TTL = 2;
-    private static final int IPV6_PKTINFO = 50;
-    private static final int IPV6_HOPLIMIT = 52;
-    private static final int IPV6_TCLASS = 67;
 
     private static final long SECOND = 1_000_000_000L;
 
@@ -30,7 +35,7 @@ final class UdpSocket extends Socket {
     private boolean outputShut;
 
     UdpSocket(LinuxProgram program, int family) {
-        super(program, family, DATAGRAM);
+        super(program, family, SOCK_DGRAM);
         host = program.host;
         packets = program.network().datagrams(program);
         packets.waiters.add(this::changed);
@@ -66,7 +71,7 @@ final class UdpSocket extends Socket {
     /// @return an error if it cannot send there
     private long preparesFor(InetSocketAddress to) {
         if (!speaks(hasPort() ? packets.local() : anywhere(), to)) {
-            return family() == SocketName.INTERNET ? LinuxError.NO_FAMILY : LinuxError.UNREACHABLE;
+            return family() == AF_INET ? LinuxError.NO_FAMILY : LinuxError.UNREACHABLE;
         }
         return hasPort() ? 0 : bind(anywhere());
     }
@@ -105,9 +110,9 @@ final class UdpSocket extends Socket {
 
     @Override
     int ready() {
-        return (packets.canRead() ? IN : 0)
-                | (packets.isRefused() ? ERROR : 0)
-                | OUT
+        return (packets.canRead() ? POLLIN : 0)
+                | (packets.isRefused() ? POLLERR : 0)
+                | POLLOUT
                 | readyByEnds(inputShut, outputShut);
     }
 
@@ -142,7 +147,7 @@ final class UdpSocket extends Socket {
             return packets.isRefused() ? -takeError() : noPacket(inputShut, flags);
         }
         memory.scatter(to, packet.bytes());
-        if ((flags & PEEK) == 0) {
+        if ((flags & MSG_PEEK) == 0) {
             packets.drop();
         }
         envelope.sender = SocketName.of(family(), packet.from());
@@ -170,15 +175,15 @@ final class UdpSocket extends Socket {
         byte[] device = SocketOptions.ints(at.isLoopbackAddress() ? 1 : 2);
         if (options.isOn(SocketOption.IPV6_RECVPKTINFO)) {
             byte[] info = ByteBuffer.allocate(20).put(SocketName.asIpv6(at)).put(device).array();
-            notes.add(new Note(Level.IPV6, IPV6_PKTINFO, info));
+            notes.add(new Note(IPPROTO_IPV6, IPV6_PKTINFO, info));
         }
         byte[] hops = SocketOptions.ints(SocketOption.IP_TTL.usual);
         if (Host.isIpv6(at)) {
             if (options.isOn(SocketOption.IPV6_RECVHOPLIMIT)) {
-                notes.add(new Note(Level.IPV6, IPV6_HOPLIMIT, hops));
+                notes.add(new Note(IPPROTO_IPV6, IPV6_HOPLIMIT, hops));
             }
             if (options.isOn(SocketOption.IPV6_RECVTCLASS)) {
-                notes.add(new Note(Level.IPV6, IPV6_TCLASS, new byte[4]));
+                notes.add(new Note(IPPROTO_IPV6, SocketOption.IPV6_TCLASS.number, new byte[4]));
             }
             return;
         }
@@ -192,10 +197,10 @@ final class UdpSocket extends Socket {
                             info.put(own.getAddress()).put(at.getAddress()).array()));
         }
         if (options.isOn(SocketOption.IP_RECVTTL)) {
-            notes.add(new Note(Level.IP, IP_TTL, hops));
+            notes.add(new Note(IPPROTO_IP, SocketOption.IP_TTL.number, hops));
         }
         if (options.isOn(SocketOption.IP_RECVTOS)) {
-            notes.add(new Note(Level.IP, IP_TOS, new byte[1]));
+            notes.add(new Note(IPPROTO_IP, SocketOption.IP_TOS.number, new byte[1]));
         }
     }
 
@@ -248,11 +253,11 @@ final class UdpSocket extends Socket {
     private InetAddress source(List<Note> notes) {
         InetAddress chosen = Host.ANY;
         for (Note each : notes) {
-            if (each.is(Level.IP, SocketOption.IP_PKTINFO.number)) {
+            if (each.is(IPPROTO_IP, SocketOption.IP_PKTINFO.number)) {
                 chosen = address(each.data(), 4, 4);
-            } else if (each.is(Level.IPV6, IPV6_PKTINFO)) {
+            } else if (each.is(IPPROTO_IPV6, IPV6_PKTINFO)) {
                 chosen = address(each.data(), 0, 16);
-            } else if (each.level() == Level.UDP) {
+            } else if (each.level() == IPPROTO_UDP) {
                 program.lacks("socket option " + SocketOption.UDP_SEGMENT);
             }
         }

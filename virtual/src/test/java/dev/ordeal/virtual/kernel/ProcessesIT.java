@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGCHLD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -125,8 +126,7 @@ final class ProcessesIT {
     void exitCodesAreKnownInAJvmThatIgnoresItsChildren() throws IOException, InterruptedException {
         SimulatedMachines machines = new SimulatedMachines(folder, 1);
         Scratch ignore = new Scratch(32).putLong(0, 1);
-        assertThat(Linux.call(SystemCall.RT_SIGACTION, SignalState.CHILD, ignore.address, 0, 8))
-                .isZero();
+        assertThat(Linux.call(SystemCall.RT_SIGACTION, SIGCHLD, ignore.address, 0, 8)).isZero();
         LinuxProgram program = machines.start("one", List.of("/bin/sh", "-c", "exit 7"));
         machines.run(program);
 

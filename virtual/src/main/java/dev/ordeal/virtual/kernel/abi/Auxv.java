@@ -1,0 +1,12 @@
+package dev.ordeal.virtual.kernel.abi;
+
+/// Types of entries in the auxiliary vector; see getauxval(3).
+public final class Auxv {
+    public static final int AT_PHDR = 3;
+    public static final int AT_PHNUM = 5;
+    public static final int AT_ENTRY = 9;
+    public static final int AT_RANDOM = 25;
+    public static final int AT_SYSINFO_EHDR = 33;
+
+    private Auxv() {}
+}

@@ -1,0 +1,16 @@
+package dev.ordeal.virtual.kernel.abi;
+
+/// Clocks and timers; see clock_gettime(2).
+public final class Clock {
+    public static final int CLOCK_REALTIME = 0;
+    public static final int CLOCK_MONOTONIC = 1;
+    public static final int CLOCK_PROCESS_CPUTIME_ID = 2;
+    public static final int CLOCK_THREAD_CPUTIME_ID = 3;
+    public static final int CLOCK_REALTIME_COARSE = 5;
+    public static final int CLOCK_REALTIME_ALARM = 8;
+    public static final int CLOCK_TAI = 11;
+
+    public static final int TIMER_ABSTIME = 1;
+
+    private Clock() {}
+}

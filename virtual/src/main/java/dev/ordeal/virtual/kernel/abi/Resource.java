@@ -1,0 +1,8 @@
+package dev.ordeal.virtual.kernel.abi;
+
+/// What getrlimit(2) and getrusage(2) are asked about.
+public final class Resource {
+    public static final int RLIMIT_NOFILE = 7;
+
+    private Resource() {}
+}
