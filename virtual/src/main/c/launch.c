@@ -1,10 +1,11 @@
 // Starts a program on a simulated machine: in namespaces of its own, with all of the real file system read-only, and with a filter
 // that hands its system calls to a supervisor. It uses no library, so that it is small and runs on any Linux.
 //
-//   launch -s NUMBER -e NUMBER -h NAME -a ADDRESS -p NUMBER -b SOURCE TARGET … -r SOURCE TARGET … -d FOLDER -- PROGRAM ARGUMENTS
+//   launch -s NUMBER -e NUMBER -f FILTER -h NAME -a ADDRESS -p NUMBER -b SOURCE TARGET … -r SOURCE TARGET … -d FOLDER -- PROGRAM ARGUMENTS
 //
 //   -s  the process of the supervisor, which starts this one: when it ends, everything here does
 //   -e  the descriptor that becomes the standard output and error
+//   -f  the seccomp filter: an array of struct sock_filter, in hexadecimal
 //   -h  the name of the machine
 //   -a  its network address, a number of 32 bits in decimal
 //   -p  the process number after which the next ones are given
@@ -290,47 +291,14 @@ static void network(uint32_t address) {
 
 // --- The filter ---
 
-// The kernel carries these out by itself: they concern only the memory, the signals' handlers and the rights of their own process, or
-// read what nobody changes.
-static const short quiet[] = {
-  __NR_lseek, __NR_munmap, __NR_brk, __NR_rt_sigaction, __NR_rt_sigprocmask, __NR_rt_sigreturn, __NR_pread64,
-  __NR_access, __NR_mincore, __NR_madvise, __NR_getpid, __NR_getcwd, __NR_chdir, __NR_fchdir, __NR_umask,
-  __NR_getrlimit, __NR_getuid, __NR_getgid, __NR_geteuid, __NR_getegid, __NR_getppid, __NR_getpgrp, __NR_getpgid, __NR_getsid,
-  __NR_getgroups, __NR_getresuid, __NR_getresgid, __NR_sigaltstack, __NR_arch_prctl, __NR_gettid, __NR_set_robust_list, __NR_fadvise64,
-  __NR_faccessat, __NR_prlimit64, __NR_faccessat2, __NR_membarrier, __NR_capget, __NR_getpriority,
-  __NR_sched_getparam, __NR_sched_getscheduler, __NR_sched_get_priority_max, __NR_sched_get_priority_min, __NR_mlock, __NR_munlock,
-  __NR_mlock2, __NR_get_mempolicy, __NR_mbind, __NR_pkey_alloc, __NR_pkey_free, __NR_fgetxattr, __NR_getxattr,
-  __NR_lgetxattr, __NR_listxattr, __NR_flistxattr, __NR_llistxattr,
-};
+static int hex_digit(char digit) { return digit <= '9' ? digit - '0' : digit - 'a' + 10; }
 
-static long install_filter(void) {
-  enum { COUNT = sizeof quiet / sizeof *quiet };
-  static struct sock_filter code[COUNT + 24];
-  int k = 0;
-  code[k++] = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
-  // By rseq the kernel would write into the program's memory on which real processor it runs. Programs do without.
-  code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, __NR_rseq, 0, 1);
-  code[k++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | 38 /* ENOSYS */);
-  // Memory that becomes writable may be a file.
-  code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, __NR_mprotect, 1, 0);
-  code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, __NR_pkey_mprotect, 0, 4);
-  code[k++] = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[2]));
-  code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, 0x2 /* PROT_WRITE */, 0, 1);
-  code[k++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
-  code[k++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
-  // Memory: only where a file becomes code, which may read the processor's clock, or is shared.
-  code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, __NR_mmap, 0, 6);
-  code[k++] = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[3]));
-  code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, 0x20 /* MAP_ANONYMOUS */, COUNT + 5, 0);
-  code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, 0x1 /* MAP_SHARED */, 2, 0);
-  code[k++] = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[2]));
-  code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, 0x4 /* PROT_EXEC */, 0, COUNT + 2);
-  code[k++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
-  for (int i = 0; i < COUNT; i++)
-    code[k++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, (unsigned)quiet[i], (unsigned char)(COUNT - i), 0);
-  code[k++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
-  code[k++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
-  struct sock_fprog program = {(unsigned short)k, code};
+static long install_filter(const char *hex) {
+  static struct sock_filter code[512];
+  size_t size = length(hex) / 2;
+  if (size > sizeof code) fail("install so long a filter", 0);
+  for (size_t i = 0; i < size; i++) ((char *)code)[i] = (char)(hex_digit(hex[2 * i]) << 4 | hex_digit(hex[2 * i + 1]));
+  struct sock_fprog program = {(unsigned short)(size / sizeof *code), code};
   must(call(__NR_prctl, 38 /* PR_SET_NO_NEW_PRIVS */, 1, 0, 0, 0), "keep the program from more rights");
   return call(__NR_seccomp, SECCOMP_SET_MODE_FILTER,
               SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV, &program);
@@ -408,7 +376,7 @@ static void run(char **program, char **environment) {
 
 static int start(int count, char **arguments) {
   char **environment = arguments + count + 1;
-  const char *host = "node", *folder = "/", *last_process = 0;
+  const char *host = "node", *folder = "/", *last_process = 0, *filter = "";
   uint32_t address = 0;
   long supervisor = 0, output = 2;
   static struct bind binds[MOUNTS];
@@ -418,6 +386,7 @@ static int start(int count, char **arguments) {
     switch (arguments[at][1]) {
       case 's': supervisor = number(value); break;
       case 'e': output = number(value); break;
+      case 'f': filter = value; break;
       case 'h': host = value; break;
       case 'a': address = (uint32_t)number(value); break;
       case 'p': last_process = value; break;
@@ -479,7 +448,7 @@ static int start(int count, char **arguments) {
     }
   }
   limits();
-  must(install_filter(), "watch the program's calls");
+  must(install_filter(filter), "watch the program's calls");
   run(program, environment);
   return 127;
 }

@@ -1,15 +1,20 @@
 package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.TIMER_ABSTIME;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.Itimerspec;
 import java.util.List;
 
 /// A timer that a program reads (`timerfd`), or that sends a signal (`timer_create`, `setitimer`, `alarm`).
 final class Alarm extends Description {
 
-    private final LinuxProgram program;
+    private final Program program;
     private final int clock;
 
     /// What happens each time; a descriptor only becomes readable.
@@ -24,7 +29,7 @@ final class Alarm extends Description {
     /// Grows when it is set anew, so that earlier settings do nothing.
     private long setting;
 
-    Alarm(LinuxProgram program, int clock, Runnable rings) {
+    Alarm(Program program, int clock, Runnable rings) {
         this.program = program;
         this.clock = clock;
         this.rings = rings;
@@ -34,7 +39,7 @@ final class Alarm extends Description {
     ///
     /// @param value where the program has the time, and how often it repeats; 0 to leave it as it is
     /// @param old where the program wants what was set before; 0 if it does not
-    long set(Memory memory, long flags, long value, long old) {
+    Result set(Memory memory, long flags, long value, long old) {
         long left = left();
         long every = everyNanos;
         if (value != 0) {
@@ -54,7 +59,7 @@ final class Alarm extends Description {
             memory.putNanos(old, every);
             memory.putNanos(old + Itimerspec.IT_VALUE, left);
         }
-        return 0;
+        return OK;
     }
 
     /// Sets it to a time from now on.
@@ -100,16 +105,16 @@ final class Alarm extends Description {
     }
 
     @Override
-    long read(Memory memory, List<Memory.Piece> to) {
+    Result read(Memory memory, List<Iovec> to) {
         if (Memory.size(to) < 8) {
-            return LinuxError.INVALID;
+            return EINVAL;
         }
         if (count == 0) {
-            return Calls.WAITS;
+            return BLOCKED;
         }
         memory.putLongs(to.getFirst().address(), count);
         count = 0;
-        return 8;
+        return Result.of(8);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,7 @@ final class Batch {
 
     private static final Scratch SHARED = SharedMemory.BYTES;
 
-    private record Connection(int descriptor, TcpSocket socket) {}
+    private record Connection(int descriptor, Batchable socket) {}
 
     private final LinuxProcess process;
 
@@ -95,7 +97,7 @@ final class Batch {
             poll = process.descriptors.get(descriptor) instanceof EventPoll found ? found : null;
             pollDescriptor = descriptor;
         } else if ((thread.call == SystemCall.READ || thread.call == SystemCall.WRITE)
-                && process.descriptors.get(descriptor) instanceof TcpSocket socket) {
+                && process.descriptors.get(descriptor) instanceof Batchable socket) {
             connections.removeIf(each -> each.socket == socket);
             if (connections.size() == MOST_OFFERS) {
                 connections.removeFirst();
@@ -119,13 +121,13 @@ final class Batch {
             int answer = SHARED.getInt(at + 4);
             process.program.sharedClock.catchUp(SHARED.getLong(at + 16));
             if (answer > 0) {
-                TcpSocket socket = connections.get(SHARED.getInt(at + 8)).socket;
-                long done =
-                        call == SystemCall.READ
+                Batchable socket = connections.get(SHARED.getInt(at + 8)).socket;
+                Result done =
+                        call == SystemCall.READ.number
                                 ? socket.skip(answer)
                                 : socket.writeBytes(
                                         SHARED.bytes(BYTES + SHARED.getInt(at + 12), answer));
-                if (done != answer) {
+                if (done.raw() != answer) {
                     throw new IllegalStateException(
                             process + " was told " + answer + " by a call that gives " + done);
                 }

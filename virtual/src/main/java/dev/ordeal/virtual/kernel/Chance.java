@@ -3,6 +3,8 @@ package dev.ordeal.virtual.kernel;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -20,15 +22,15 @@ final class Chance extends Description {
     }
 
     @Override
-    long read(Memory memory, List<Memory.Piece> to) {
+    Result read(Memory memory, List<Iovec> to) {
         byte[] bytes = new byte[Math.min(Memory.size(to), 1 << 20)];
         random.nextBytes(bytes);
         memory.scatter(to, bytes);
-        return bytes.length;
+        return Result.of(bytes.length);
     }
 
     @Override
-    long write(Memory memory, List<Memory.Piece> from) {
-        return Memory.size(from);
+    Result write(Memory memory, List<Iovec> from) {
+        return Result.of(Memory.size(from));
     }
 }

@@ -2,6 +2,8 @@ package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -22,12 +24,12 @@ final class Console extends Description {
     }
 
     @Override
-    long write(Memory memory, List<Memory.Piece> from) {
+    Result write(Memory memory, List<Iovec> from) {
         return writeBytes(memory.gather(from));
     }
 
     @Override
-    long writeBytes(byte[] bytes) {
+    Result writeBytes(byte[] bytes) {
         for (byte each : bytes) {
             if (each == '\n') {
                 flush();
@@ -35,7 +37,7 @@ final class Console extends Description {
                 line.write(each);
             }
         }
-        return bytes.length;
+        return Result.of(bytes.length);
     }
 
     private void flush() {

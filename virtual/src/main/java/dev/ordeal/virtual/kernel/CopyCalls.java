@@ -1,10 +1,18 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EBADF;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_CUR;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.SPLICE_F_NONBLOCK;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.Result.Value;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /// Copies from one descriptor to another without the memory of the program: `sendfile`, `splice`, `copy_file_range`.
 final class CopyCalls {
     private static final int AT_ONCE = 64 << 10;
-    private static final long MOST = 0x7fff_f000;
     private static final Scratch BYTES = new Scratch(AT_ONCE);
 
     /// The memory of this supervisor, for descriptions that read into that of a program.
@@ -24,113 +31,107 @@ final class CopyCalls {
     /// @param place where the program has the position in a file, and wants the next one; 0: the descriptor has it
     private record Side(int descriptor, @Nullable Description in, long place) {}
 
-    private final DescriptorCalls descriptors;
-    private final FileCalls files;
+    private final DiskAccess access;
 
-    CopyCalls(DescriptorCalls descriptors, FileCalls files) {
-        this.descriptors = descriptors;
-        this.files = files;
+    CopyCalls(DiskAccess access) {
+        this.access = access;
     }
 
-    long answer(LinuxThread thread) {
-        long[] a = thread.arguments;
-        return switch (thread.call) {
-            case SystemCall.SENDFILE -> {
-                Side from = side(thread, a[1], a[2]);
-                yield from.in != null
-                        ? LinuxError.INVALID
-                        : copy(thread, from, side(thread, a[0], 0), a[3], false);
-            }
-            case SystemCall.SPLICE -> {
-                Side from = side(thread, a[0], a[1]);
-                Side to = side(thread, a[2], a[3]);
-                yield from.in instanceof PipeEnd || to.in instanceof PipeEnd
-                        ? copy(thread, from, to, a[4], (a[5] & SPLICE_F_NONBLOCK) != 0)
-                        : LinuxError.INVALID;
-            }
-            case SystemCall.COPY_FILE_RANGE -> {
-                Side from = side(thread, a[0], a[1]);
-                Side to = side(thread, a[2], a[3]);
-                yield from.in != null || to.in != null
-                        ? LinuxError.INVALID
-                        : copy(thread, from, to, a[4], false);
-            }
-            default -> LinuxError.INVALID; // Programs read and write instead.
-        };
+    public Result sendfile(LinuxThread thread, int outFd, int inFd, long offset, long count) {
+        Side from = side(thread, inFd, offset);
+        return from.in != null ? EINVAL : copy(thread, from, side(thread, outFd, 0), count, false);
     }
 
-    private static Side side(LinuxThread thread, long descriptor, long place) {
-        return new Side((int) descriptor, thread.process.descriptors.get(descriptor), place);
+    public Result splice(
+            LinuxThread thread, int fdIn, long offIn, int fdOut, long offOut, long len, int flags) {
+        Side from = side(thread, fdIn, offIn);
+        Side to = side(thread, fdOut, offOut);
+        return from.in instanceof PipeEnd || to.in instanceof PipeEnd
+                ? copy(thread, from, to, len, (flags & SPLICE_F_NONBLOCK) != 0)
+                : EINVAL;
     }
 
-    private long copy(LinuxThread thread, Side from, Side to, long most, boolean doesNotWait) {
-        long size = Math.min(most, MOST);
+    public Result copy_file_range(
+            LinuxThread thread, int fdIn, long offIn, int fdOut, long offOut, long len) {
+        Side from = side(thread, fdIn, offIn);
+        Side to = side(thread, fdOut, offOut);
+        return from.in != null || to.in != null ? EINVAL : copy(thread, from, to, len, false);
+    }
+
+    private static Side side(LinuxThread thread, int descriptor, long place) {
+        return new Side(descriptor, thread.process.descriptors.get(descriptor), place);
+    }
+
+    private Result copy(LinuxThread thread, Side from, Side to, long most, boolean doesNotWait) {
+        long size = Math.min(most, Iovec.MAX_RW_COUNT);
         if (from.in == null && to.in == null) {
             long there = Math.min(size, left(thread, from));
-            return files.writes(thread, to.descriptor, position(thread, to), there);
+            return access.beforeWrite(thread, to.descriptor, position(thread, to), there, 0);
         }
         boolean takesAll = from.in == null && thread.call == SystemCall.SENDFILE;
         while (thread.transferred < size) {
             int part = (int) Math.min(size - thread.transferred, AT_ONCE);
-            long moved =
+            Result moved =
                     to.in == null
                             ? toFile(thread, from, to, part)
                             : toDescription(thread, from, to.in, part, doesNotWait);
-            if (moved <= 0) {
-                boolean isPartDone = thread.transferred > 0 && moved != Calls.WAITS;
-                return isPartDone ? thread.transferred : moved;
+            if (!(moved instanceof Value(long count)) || count == 0) {
+                return moved == BLOCKED ? BLOCKED : thread.transferredOr(moved);
             }
-            thread.transferred += (int) moved;
+            thread.transferred += (int) count;
             if (!takesAll) {
                 break;
             }
         }
-        return thread.transferred;
+        return Result.of(thread.transferred);
     }
 
-    private long toDescription(
+    private Result toDescription(
             LinuxThread thread, Side from, Description to, int size, boolean doesNotWait) {
         if ((to.ready() & (POLLOUT | POLLERR)) == 0) {
-            return descriptors.waits(thread, to, doesNotWait);
+            return BlockingIo.awaitWritable(thread, to, doesNotWait);
         }
         int part = Math.min(size, Math.max(1, to.room()));
-        long read =
+        Result read =
                 from.in == null
                         ? transfer(thread, from, SystemCall.READ, SystemCall.PREAD64, part)
                         : read(from.in, part);
-        if (read == Calls.WAITS && from.in != null) {
-            return descriptors.waits(thread, from.in, doesNotWait);
+        if (read == BLOCKED && from.in != null) {
+            return BlockingIo.awaitReadable(thread, from.in, doesNotWait);
         }
-        return read <= 0 ? read : to.writeBytes(BYTES.bytes((int) read));
+        return read instanceof Value(long count) && count > 0
+                ? to.writeBytes(BYTES.bytes((int) count))
+                : read;
     }
 
-    private long toFile(LinuxThread thread, Side from, Side to, int size) {
+    private Result toFile(LinuxThread thread, Side from, Side to, int size) {
         Description in = Objects.requireNonNull(from.in);
         if (in.available() == 0) {
-            long end = read(in, 1);
-            return end == Calls.WAITS ? descriptors.waits(thread, in, false) : end;
+            Result end = read(in, 1);
+            return end == BLOCKED ? BlockingIo.awaitReadable(thread, in, false) : end;
         }
         int part = Math.min(size, in.available());
-        long answer = files.writes(thread, to.descriptor, position(thread, to), part);
-        if (answer != Calls.BY_KERNEL) {
+        Result answer = access.beforeWrite(thread, to.descriptor, position(thread, to), part, 0);
+        if (answer != BY_KERNEL) {
             return answer;
         }
-        long read = read(in, part);
-        return transfer(thread, to, SystemCall.WRITE, SystemCall.PWRITE64, read);
+        Result read = read(in, part);
+        return transfer(thread, to, SystemCall.WRITE, SystemCall.PWRITE64, read.raw());
     }
 
-    private static long read(Description in, int size) {
-        return in.read(HERE, List.of(new Memory.Piece(BYTES.address, size)));
+    private static Result read(Description in, int size) {
+        return in.read(HERE, List.of(new Iovec(BYTES.address, size)));
     }
 
     /// Reads from a file, or writes to it.
     ///
     /// @param call where the descriptor has the position
     /// @param callAt the same call with a position
-    private static long transfer(LinuxThread thread, Side side, int call, int callAt, long size) {
+    private static Result transfer(
+            LinuxThread thread, Side side, SystemCall call, SystemCall callAt, long size) {
         int file = Linux.copy(thread.process.handle, side.descriptor);
         if (file < 0) {
-            return LinuxError.BAD_DESCRIPTOR;
+            return EBADF;
         }
         long at = position(thread, side);
         long moved =
@@ -139,7 +140,7 @@ final class CopyCalls {
                         : Linux.call(callAt, file, BYTES.address, size, at);
         Linux.close(file);
         moves(thread, side, moved);
-        return moved;
+        return Result.ofRaw(moved);
     }
 
     /// Negative if the descriptor has it.

@@ -1,8 +1,12 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.util.List;
 
 /// A number that wakes whoever reads it (`eventfd`).
@@ -22,27 +26,27 @@ final class Counter extends Description {
     }
 
     @Override
-    long read(Memory memory, List<Memory.Piece> to) {
+    Result read(Memory memory, List<Iovec> to) {
         if (Memory.size(to) < 8) {
-            return LinuxError.INVALID;
+            return EINVAL;
         }
         if (count == 0) {
-            return Calls.WAITS;
+            return BLOCKED;
         }
         long taken = one ? 1 : count;
         count -= taken;
         memory.putLongs(to.getFirst().address(), taken);
         changed();
-        return 8;
+        return Result.of(8);
     }
 
     @Override
-    long write(Memory memory, List<Memory.Piece> from) {
+    Result write(Memory memory, List<Iovec> from) {
         if (Memory.size(from) < 8) {
-            return LinuxError.INVALID;
+            return EINVAL;
         }
         count += memory.i64(from.getFirst().address());
         changed();
-        return 8;
+        return Result.of(8);
     }
 }

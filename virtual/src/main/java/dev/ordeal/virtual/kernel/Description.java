@@ -1,8 +1,11 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDWR;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +22,7 @@ abstract class Description {
     private long changes = 1;
 
     private final List<EventPoll> watchers = new ArrayList<>(1);
-    private final Set<LinuxThread> waiting = new LinkedHashSet<>();
+    private final Set<Runnable> waiting = new LinkedHashSet<>();
 
     /// What a poll would say: a sum of `POLLIN` and its relatives.
     abstract int ready();
@@ -40,21 +43,21 @@ abstract class Description {
 
     /// Reads into the memory of a program.
     ///
-    /// @return the number of bytes, 0 at the end, an error, or [Calls#WAITS] if there is nothing yet
-    long read(Memory memory, List<Memory.Piece> to) {
-        return LinuxError.INVALID;
+    /// @return the number of bytes, 0 at the end, an error, or `BLOCKED` if there is nothing yet
+    Result read(Memory memory, List<Iovec> to) {
+        return EINVAL;
     }
 
     /// Writes from the memory of a program.
     ///
-    /// @return the number of bytes, an error, or [Calls#WAITS] if there is no room
-    long write(Memory memory, List<Memory.Piece> from) {
-        return LinuxError.INVALID;
+    /// @return the number of bytes, an error, or `BLOCKED` if there is no room
+    Result write(Memory memory, List<Iovec> from) {
+        return EINVAL;
     }
 
     /// Writes bytes that the program has in a file.
-    long writeBytes(byte[] bytes) {
-        return LinuxError.INVALID;
+    Result writeBytes(byte[] bytes) {
+        return EINVAL;
     }
 
     /// How many bytes can be written without waiting.
@@ -64,6 +67,16 @@ abstract class Description {
 
     /// How many bytes a read would give without waiting.
     int available() {
+        return 0;
+    }
+
+    /// How long a read waits at most; 0: as long as it takes.
+    long readTimeoutNanos() {
+        return 0;
+    }
+
+    /// The same for a write.
+    long writeTimeoutNanos() {
         return 0;
     }
 
@@ -104,17 +117,17 @@ abstract class Description {
         watchers.remove(watcher);
     }
 
-    void wakes(LinuxThread thread) {
-        waiting.add(thread);
+    void wakes(Runnable waker) {
+        waiting.add(waker);
     }
 
     /// Something became possible, or impossible: whoever waits looks again.
     void changed() {
         changes++;
         if (!waiting.isEmpty()) {
-            List<LinuxThread> woken = List.copyOf(waiting);
+            List<Runnable> woken = List.copyOf(waiting);
             waiting.clear();
-            woken.forEach(LinuxThread::wake);
+            woken.forEach(Runnable::run);
         }
         for (int i = 0; i < watchers.size(); i++) {
             watchers.get(i).changed();

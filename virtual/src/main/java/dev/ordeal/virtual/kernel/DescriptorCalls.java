@@ -1,5 +1,10 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EMFILE;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOTTY;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.CLOSE_RANGE_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.EFD_SEMAPHORE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.FD_CLOEXEC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.F_DUPFD;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.F_DUPFD_CLOEXEC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.F_GETFL;
@@ -11,227 +16,159 @@ import static dev.ordeal.virtual.kernel.abi.Ioctl.FIOCLEX;
 import static dev.ordeal.virtual.kernel.abi.Ioctl.FIONBIO;
 import static dev.ordeal.virtual.kernel.abi.Ioctl.FIONCLEX;
 import static dev.ordeal.virtual.kernel.abi.Ioctl.FIONREAD;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import dev.ordeal.virtual.kernel.abi.Result;
 
-/// Reading, writing, and the table of descriptors.
+/// The table of file descriptors, and the calls that make pipes, eventfds and inotify instances.
 final class DescriptorCalls {
-    /// Linux reads and writes no more.
-    private static final int MOST_OF_A_CALL = 0x7fff_f000;
 
-    private static final int MOST_AT_ONCE = 1 << 20;
+    private final Program program;
 
-    private final LinuxProgram program;
-    private final FileCalls files;
-    private final CopyCalls copies;
-
-    DescriptorCalls(LinuxProgram program, FileCalls files) {
+    DescriptorCalls(Program program) {
         this.program = program;
-        this.files = files;
-        copies = new CopyCalls(this, files);
     }
 
-    long answer(LinuxThread thread) {
-        long[] a = thread.arguments;
+    public Result close(LinuxThread thread, int fd) {
+        thread.process.descriptors.close(fd);
+        program.locks.givenBack();
+        return BY_KERNEL;
+    }
+
+    public Result close_range(LinuxThread thread, int first, int last, int flags) {
         Descriptors table = thread.process.descriptors;
-        Description in = table.get(a[0]);
-        return switch (thread.call) {
-            case SystemCall.READ ->
-                    in == null ? Calls.BY_KERNEL : read(thread, in, part(piece(a)), false);
-            case SystemCall.WRITE ->
-                    in == null ? files.answer(thread) : write(thread, in, piece(a), false);
-            case SystemCall.READV ->
-                    in == null
-                            ? Calls.BY_KERNEL
-                            : read(thread, in, thread.memory().pieces(a[1], (int) a[2]), false);
-            case SystemCall.WRITEV ->
-                    in == null
-                            ? files.answer(thread)
-                            : write(thread, in, thread.memory().pieces(a[1], (int) a[2]), false);
-            case SystemCall.PWRITE64,
-                    SystemCall.PWRITEV,
-                    SystemCall.PWRITEV2,
-                    SystemCall.PREADV,
-                    SystemCall.PREADV2 -> // ESPIPE
-                    in == null ? files.answer(thread) : -29;
-            case SystemCall.CLOSE -> {
-                table.close((int) a[0]);
-                files.locks().givenBack();
-                yield Calls.BY_KERNEL;
-            }
-            case SystemCall.CLOSE_RANGE -> {
-                long last = a[1] & 0xffff_ffffL;
-                boolean marks = (a[2] & 4) != 0;
-                for (int each : table.between(a[0], last)) {
-                    if (marks) {
-                        table.closesOnExec(each, true);
-                    } else {
-                        table.close(each);
-                    }
-                }
-                if (!marks) {
-                    table.closeFiles(a[0], last);
-                    files.locks().givenBack();
-                }
-                yield Calls.BY_KERNEL;
-            }
-            case SystemCall.DUP -> in == null ? Calls.BY_KERNEL : duplicate(thread, in, false, -1);
-            case SystemCall.DUP2, SystemCall.DUP3 -> duplicateTo(thread, in);
-            case SystemCall.FCNTL -> in == null ? files.answer(thread) : control(thread, in);
-            case SystemCall.IOCTL -> in == null ? Calls.BY_KERNEL : settings(thread, in);
-            case SystemCall.PIPE, SystemCall.PIPE2 -> {
-                long flags = thread.call == SystemCall.PIPE2 ? a[1] : 0;
-                PipeEnd[] ends = PipeEnd.pair((flags & O_NONBLOCK) != 0);
-                yield pair(thread, ends[0], ends[1], (flags & O_CLOEXEC) != 0, a[0]);
-            }
-            case SystemCall.EVENTFD, SystemCall.EVENTFD2 -> {
-                long flags = thread.call == SystemCall.EVENTFD2 ? a[1] : 0;
-                Counter counter = new Counter(a[0] & 0xffff_ffffL, (flags & 1) != 0);
-                counter.nonblocking = (flags & O_NONBLOCK) != 0;
-                yield program.open(thread, counter, (flags & O_CLOEXEC) != 0);
-            }
-            default -> copies.answer(thread);
-        };
-    }
-
-    /// The memory that a call with one address and one size reads from or writes to.
-    static List<Memory.Piece> piece(long[] a) {
-        return List.of(new Memory.Piece(a[1], Math.clamp(a[2], 0, MOST_OF_A_CALL)));
-    }
-
-    /// What of a large piece is copied in one step.
-    static List<Memory.Piece> part(List<Memory.Piece> pieces) {
-        return pieces.size() == 1 && pieces.getFirst().size() > MOST_AT_ONCE
-                ? List.of(new Memory.Piece(pieces.getFirst().address(), MOST_AT_ONCE))
-                : pieces;
-    }
-
-    /// Opens two descriptors and writes their numbers.
-    long pair(LinuxThread thread, Description one, Description other, boolean closes, long to) {
-        if (!thread.process.hasRoomFor(2)) {
-            one.release();
-            other.release();
-            return LinuxError.TOO_MANY_DESCRIPTORS;
+        long from = Integer.toUnsignedLong(first);
+        long to = Integer.toUnsignedLong(last);
+        if ((flags & CLOSE_RANGE_CLOEXEC) != 0) {
+            table.between(from, to).forEach(fd -> table.closesOnExec(fd, true));
+        } else {
+            table.between(from, to).forEach(table::close);
+            table.closeFiles(from, to);
+            program.locks.givenBack();
         }
-        int first = program.open(thread, one, closes);
-        int second = program.open(thread, other, closes);
-        thread.memory().putInts(to, first, second);
-        return 0;
+        return BY_KERNEL;
     }
 
-    // Reading and writing
-
-    long read(LinuxThread thread, Description from, List<Memory.Piece> to, boolean doesNotWait) {
-        long result = from.read(thread.memory(), to);
-        return result == Calls.WAITS ? waits(thread, from, doesNotWait) : result;
+    public Result dup(LinuxThread thread, int fd) {
+        Description description = thread.process.descriptors.get(fd);
+        return description == null ? BY_KERNEL : duplicate(thread, description, false, -1);
     }
 
-    /// Writes all of it, in several steps if there is no room: a program that waits expects no less.
-    long write(LinuxThread thread, Description to, List<Memory.Piece> from, boolean doesNotWait) {
-        int size = Memory.size(from);
-        while (true) {
-            if (thread.transferred > 0 && to.hasFailed()) {
-                return thread.transferred; // The next call hears why.
-            }
-            List<Memory.Piece> rest = Memory.behind(from, thread.transferred);
-            long result = to.write(thread.memory(), part(rest));
-            if (result == Calls.WAITS) {
-                result = waits(thread, to, doesNotWait);
-                if (result == Calls.WAITS) {
-                    return result;
-                }
-            }
-            if (result < 0) {
-                return thread.transferred > 0 ? thread.transferred : result;
-            }
-            thread.transferred += (int) result;
-            if (thread.transferred >= size || to.nonblocking || doesNotWait) {
-                return thread.transferred;
-            }
-        }
+    public Result dup2(LinuxThread thread, int oldfd, int newfd) {
+        return dup3(thread, oldfd, newfd, 0);
     }
 
-    long waits(LinuxThread thread, Description in, boolean doesNotWait) {
-        if (in.nonblocking || doesNotWait || thread.isLate()) {
-            return LinuxError.AGAIN;
-        }
-        if (in instanceof Socket socket) {
-            long patience = socket.patience(thread.call);
-            if (patience > 0) {
-                thread.waitsUntil(program.nanos() + patience);
-            }
-        }
-        in.wakes(thread);
-        return Calls.WAITS;
-    }
-
-    // The table
-
-    private long duplicate(LinuxThread thread, Description in, boolean closes, int at) {
-        in.share();
-        return program.open(thread, in, closes, at);
-    }
-
-    private long duplicateTo(LinuxThread thread, @Nullable Description from) {
-        long[] a = thread.arguments;
-        if (a[0] != a[1]) {
+    public Result dup3(LinuxThread thread, int oldfd, int newfd, int flags) {
+        if (oldfd != newfd) {
             Descriptors table = thread.process.descriptors;
-            boolean closes = thread.call == SystemCall.DUP3 && (a[2] & O_CLOEXEC) != 0;
-            if (from != null) {
-                from.share();
-                table.put((int) a[1], from, closes);
+            Description description = table.get(oldfd);
+            if (description == null) {
+                table.close(newfd);
             } else {
-                table.close((int) a[1]);
+                description.share();
+                table.put(newfd, description, (flags & O_CLOEXEC) != 0);
             }
-            files.locks().givenBack();
+            program.locks.givenBack();
         }
-        return Calls.BY_KERNEL;
+        return BY_KERNEL;
     }
 
-    private long control(LinuxThread thread, Description in) {
-        long[] a = thread.arguments;
-        return switch ((int) a[1]) {
-            case F_GETFL -> in.directions() | (in.nonblocking ? O_NONBLOCK : 0);
+    private Result duplicate(
+            LinuxThread thread, Description description, boolean closesOnExec, int newfd) {
+        description.share();
+        return program.open(thread, description, closesOnExec, newfd);
+    }
+
+    public Result fcntl(LinuxThread thread, int fd, int cmd, long arg) {
+        Description description = thread.process.descriptors.get(fd);
+        if (description == null) {
+            return fcntlOfFile(thread, fd, cmd, arg);
+        }
+        return switch (cmd) {
+            case F_GETFL ->
+                    Result.of(
+                            description.directions() | (description.nonblocking ? O_NONBLOCK : 0));
             case F_SETFL -> {
-                in.nonblocking = (a[2] & O_NONBLOCK) != 0;
-                yield 0;
+                description.nonblocking = (arg & O_NONBLOCK) != 0;
+                yield OK;
             }
             case F_DUPFD, F_DUPFD_CLOEXEC -> {
-                int to = thread.process.freeDescriptor((int) a[2]);
-                yield to < Linux.mostDescriptors(thread.process.id)
-                        ? duplicate(thread, in, a[1] == F_DUPFD_CLOEXEC, to)
-                        : LinuxError.TOO_MANY_DESCRIPTORS;
+                int newfd = thread.process.freeDescriptor((int) arg);
+                yield newfd < Linux.mostDescriptors(thread.process.id)
+                        ? duplicate(thread, description, cmd == F_DUPFD_CLOEXEC, newfd)
+                        : EMFILE;
             }
             case F_SETFD -> {
-                thread.process.descriptors.closesOnExec((int) a[0], (a[2] & 1) != 0);
-                yield Calls.BY_KERNEL;
+                thread.process.descriptors.closesOnExec(fd, (arg & FD_CLOEXEC) != 0);
+                yield BY_KERNEL;
             }
-            default -> Calls.BY_KERNEL;
+            default -> BY_KERNEL;
         };
     }
 
-    private long settings(LinuxThread thread, Description in) {
-        long[] a = thread.arguments;
-        return switch ((int) a[1]) {
+    private Result fcntlOfFile(LinuxThread thread, int fd, int cmd, long arg) {
+        if (cmd == F_SETFL) {
+            thread.process.descriptors.closeFiles(fd, fd); // It may append from now on.
+        }
+        return Locks.isSetBy(cmd) ? program.locks.fcntl(thread, fd, cmd, arg) : BY_KERNEL;
+    }
+
+    public Result flock(LinuxThread thread, int fd, int operation) {
+        return program.locks.flock(thread, fd, operation);
+    }
+
+    public Result ioctl(LinuxThread thread, int fd, int request, long argp) {
+        Description description = thread.process.descriptors.get(fd);
+        if (description == null) {
+            return BY_KERNEL;
+        }
+        return switch (request) {
             case FIONBIO -> {
-                in.nonblocking = thread.memory().i32(a[2]) != 0;
-                yield 0;
+                description.nonblocking = thread.memory().i32(argp) != 0;
+                yield OK;
             }
             case FIOCLEX, FIONCLEX -> {
-                thread.process.descriptors.closesOnExec((int) a[0], a[1] == FIOCLEX);
-                yield Calls.BY_KERNEL;
+                thread.process.descriptors.closesOnExec(fd, request == FIOCLEX);
+                yield BY_KERNEL;
             }
             case FIONREAD -> {
-                thread.memory().putInt(a[2], in.available());
-                yield 0;
+                thread.memory().putInt(argp, description.available());
+                yield OK;
             }
-            default -> {
-                // Names of interfaces, for example, are asked at any socket.
-                yield in instanceof Socket || in instanceof Netlink
-                        ? Calls.BY_KERNEL
-                        : LinuxError.NOT_A_TERMINAL;
-            }
+            // Names of interfaces, for example, are asked at any socket.
+            default ->
+                    description instanceof Socket || description instanceof Netlink
+                            ? BY_KERNEL
+                            : ENOTTY;
         };
+    }
+
+    public Result pipe(LinuxThread thread, long pipefd) {
+        return pipe2(thread, pipefd, 0);
+    }
+
+    public Result pipe2(LinuxThread thread, long pipefd, int flags) {
+        return program.openPair(thread, PipeEnd.pair(), flags, pipefd);
+    }
+
+    public Result eventfd(LinuxThread thread, int initval) {
+        return eventfd2(thread, initval, 0);
+    }
+
+    public Result eventfd2(LinuxThread thread, int initval, int flags) {
+        boolean isSemaphore = (flags & EFD_SEMAPHORE) != 0;
+        return program.openNew(
+                thread, new Counter(Integer.toUnsignedLong(initval), isSemaphore), flags);
+    }
+
+    public Result inotify_init(LinuxThread thread) {
+        return inotify_init1(thread, 0);
+    }
+
+    public Result inotify_init1(LinuxThread thread, int flags) {
+        FileNews inotify = new FileNews();
+        program.machine.add(inotify);
+        return program.openNew(thread, inotify, flags);
     }
 }

@@ -1,8 +1,9 @@
 package dev.ordeal.virtual.kernel;
 
-import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_PATH;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,25 +27,23 @@ final class DescriptorFiles {
     }
 
     /// Answers `readlink` and `readlinkat`.
-    long link(LinuxThread thread) {
-        long[] a = thread.arguments;
-        int first = thread.call == SystemCall.READLINK ? 0 : 1;
+    Result link(LinuxThread thread, int dirfd, long pathname, long buffer, int room) {
         LinuxProcess process = thread.process;
-        String name = thread.memory().text(a[first]);
-        String path = Paths.absolute(process, first == 0 ? AT_FDCWD : a[0], name);
+        String name = thread.memory().text(pathname);
+        String path = Paths.absolute(process, dirfd, name);
         String real = KernelFiles.real(process, path, false);
-        int room = (int) a[first + 2];
+
         if (real == null || room <= 0 || Paths.isTooLong(real)) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
         Matcher target = NAMELESS.matcher(Linux.target(real));
         if (!target.matches()) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
         String seen = target.group(1) + ":[" + number(process, real) + "]";
         int size = Math.min(room, seen.length());
-        thread.memory().put(a[first + 1], seen.getBytes(StandardCharsets.UTF_8), 0, size);
-        return size;
+        thread.memory().put(buffer, seen.getBytes(StandardCharsets.UTF_8), 0, size);
+        return Result.of(size);
     }
 
     /// What a process reads in a file of `fdinfo`; null for other paths.

@@ -3,6 +3,8 @@ package dev.ordeal.virtual.kernel;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -23,17 +25,17 @@ final class Device extends Description {
     }
 
     @Override
-    long write(Memory memory, List<Memory.Piece> from) {
+    Result write(Memory memory, List<Iovec> from) {
         byte[] question = memory.gather(from);
         answer = answers.apply(question);
-        return question.length;
+        return Result.of(question.length);
     }
 
     @Override
-    long read(Memory memory, List<Memory.Piece> to) {
+    Result read(Memory memory, List<Iovec> to) {
         byte[] given = answer.length <= Memory.size(to) ? answer : NOTHING;
         answer = NOTHING;
         memory.scatter(to, given);
-        return given.length;
+        return Result.of(given.length);
     }
 }

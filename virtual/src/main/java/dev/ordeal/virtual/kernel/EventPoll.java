@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EEXIST;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOENT;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
 import static dev.ordeal.virtual.kernel.abi.Poll.EPOLLET;
 import static dev.ordeal.virtual.kernel.abi.Poll.EPOLLONESHOT;
 import static dev.ordeal.virtual.kernel.abi.Poll.EPOLL_CTL_ADD;
@@ -7,7 +10,9 @@ import static dev.ordeal.virtual.kernel.abi.Poll.EPOLL_CTL_DEL;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
+import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.EpollEvent;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -53,30 +58,30 @@ final class EventPoll extends Description {
     /// Adds, changes or removes an interest.
     ///
     /// @param event where the program has it
-    long control(
+    Result control(
             int operation, int descriptor, @Nullable Description in, Memory memory, long event) {
         if (in == null) {
-            return LinuxError.NOT_PERMITTED; // A regular file, which is always ready.
+            return EPERM; // A regular file, which is always ready.
         }
         Key key = new Key(descriptor, in);
         Interest interest = interests.get(key);
         if (operation == EPOLL_CTL_DEL) {
             if (interest == null) {
-                return LinuxError.NO_ENTRY;
+                return ENOENT;
             }
             interests.remove(key);
             interest.in.notWatchedBy(this);
-            return 0;
+            return OK;
         }
         if (operation == EPOLL_CTL_ADD) {
             if (interest != null) {
-                return LinuxError.EXISTS;
+                return EEXIST;
             }
             interest = new Interest(in);
             interests.put(key, interest);
             in.watchedBy(this);
         } else if (interest == null) {
-            return LinuxError.NO_ENTRY;
+            return ENOENT;
         }
         ByteBuffer wanted = memory.structure(event, EpollEvent.SIZE);
         interest.events = wanted.getInt(EpollEvent.EVENTS);
@@ -86,7 +91,7 @@ final class EventPoll extends Description {
         if (interest.ready() != 0) {
             changed();
         }
-        return 0;
+        return OK;
     }
 
     /// Writes what is ready now.

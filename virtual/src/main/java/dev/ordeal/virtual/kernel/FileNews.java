@@ -1,8 +1,12 @@
 package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.InotifyEvent;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashMap;
@@ -44,9 +48,9 @@ final class FileNews extends Description {
     }
 
     @Override
-    long read(Memory memory, List<Memory.Piece> to) {
+    Result read(Memory memory, List<Iovec> to) {
         if (available() == 0) {
-            return Calls.WAITS;
+            return BLOCKED;
         }
         int room = Math.min(Memory.size(to), NEWS.size());
         long size = Linux.call(SystemCall.READ, real, NEWS.address, room);
@@ -65,7 +69,7 @@ final class FileNews extends Description {
             memory.scatter(to, bytes);
         }
         known = available();
-        return size;
+        return Result.ofRaw(size);
     }
 
     @Override

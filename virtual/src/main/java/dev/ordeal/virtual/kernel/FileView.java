@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EAGAIN;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENAMETOOLONG;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_EMPTY_PATH;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_SYMLINK_NOFOLLOW;
@@ -15,17 +18,22 @@ import static dev.ordeal.virtual.kernel.abi.FileType.S_IFDIR;
 import static dev.ordeal.virtual.kernel.abi.FileType.S_IFIFO;
 import static dev.ordeal.virtual.kernel.abi.FileType.S_IFMT;
 import static dev.ordeal.virtual.kernel.abi.FileType.S_IFREG;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
+import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.Dirent64;
 import dev.ordeal.virtual.kernel.abi.Structs.OpenHow;
 import dev.ordeal.virtual.kernel.abi.Structs.Stat;
 import dev.ordeal.virtual.kernel.abi.Structs.Statx;
 import dev.ordeal.virtual.kernel.abi.Structs.Timespec;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -80,7 +88,7 @@ final class FileView {
     /// @return a descriptor, or an error
     static int find(LinuxProcess process, String path, boolean follows) {
         if (Paths.isTooLong(path)) {
-            return (int) LinuxError.NAME_TOO_LONG;
+            return -ENAMETOOLONG.number;
         }
         String ofProcess = KernelFiles.real(process, path, follows);
         if (ofProcess != null) {
@@ -103,7 +111,7 @@ final class FileView {
             long found =
                     Linux.call(
                             SystemCall.OPENAT2, root, Linux.path(path), HOW.address, OpenHow.SIZE);
-            if (found != LinuxError.AGAIN) {
+            if (!EAGAIN.is(found)) {
                 return (int) found;
             }
             waiting.pause(Linux.ownNumber(), "find " + path);
@@ -174,10 +182,10 @@ final class FileView {
     /// Answers `fstat` and its relatives.
     ///
     /// @param file a descriptor of this supervisor
-    long status(LinuxProcess process, int file, long to, Origin origin) {
+    Result status(LinuxProcess process, int file, long to, Origin origin) {
         long result = status(file);
         if (result < 0) {
-            return result;
+            return Errno.ofRaw(result);
         }
         byte[] bytes = STATUS.bytes(Stat.SIZE);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
@@ -195,11 +203,11 @@ final class FileView {
         put(status, Stat.ST_CTIM, at.statusNanos);
         putUsers(process, status, Stat.ST_UID);
         process.memory.put(to, bytes);
-        return 0;
+        return OK;
     }
 
     /// Answers `statx`.
-    long extended(LinuxProcess process, int file, long to, int mask, Origin origin) {
+    Result extended(LinuxProcess process, int file, long to, int mask, Origin origin) {
         long result =
                 Linux.call(
                         SystemCall.STATX,
@@ -210,7 +218,7 @@ final class FileView {
                         STATUS.address,
                         0);
         if (result < 0) {
-            return result;
+            return Errno.ofRaw(result);
         }
         byte[] bytes = STATUS.bytes(Statx.SIZE);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
@@ -230,7 +238,7 @@ final class FileView {
         put(status, Statx.STX_CTIME, at.statusNanos);
         putUsers(process, status, Statx.STX_UID);
         process.memory.put(to, bytes);
-        return 0;
+        return OK;
     }
 
     /// Those of `/proc` count the processes of the real machine.
@@ -315,7 +323,7 @@ final class FileView {
     ///
     /// @param descriptor the program's
     /// @param folder a copy of it, which shares the position
-    long names(LinuxProcess process, int descriptor, int folder, long to, int room) {
+    Result names(LinuxProcess process, int descriptor, int folder, long to, int room) {
         int position = (int) Linux.call(SystemCall.LSEEK, folder, 0, SEEK_CUR);
         int key = process.id * 4096 + descriptor;
         List<Entry> entries = listings.get(key);
@@ -330,7 +338,7 @@ final class FileView {
             int size = (Dirent64.D_NAME + each.bytes.length + 1 + 7) & ~7;
             if (size > out.remaining()) {
                 if (out.position() == 0) {
-                    return LinuxError.INVALID;
+                    return EINVAL;
                 }
                 break;
             }
@@ -341,13 +349,13 @@ final class FileView {
         }
         long moved = Linux.call(SystemCall.LSEEK, folder, position, SEEK_SET);
         if (moved < 0) {
-            return moved;
+            return Errno.ofRaw(moved);
         }
         if (position == entries.size() && out.position() == 0) {
             listings.remove(key);
         }
         process.memory.put(to, out.array(), 0, out.position());
-        return out.position();
+        return Result.of(out.position());
     }
 
     private static List<Entry> read(int folder) {
@@ -364,7 +372,7 @@ final class FileView {
                 while (part.get(end) != 0) {
                     end++;
                 }
-                byte[] name = java.util.Arrays.copyOfRange(part.array(), at + Dirent64.D_NAME, end);
+                byte[] name = Arrays.copyOfRange(part.array(), at + Dirent64.D_NAME, end);
                 Inode inode = new Inode(device, part.getLong(at));
                 String text = new String(name, StandardCharsets.ISO_8859_1);
                 entries.add(new Entry(text, part.get(at + Dirent64.D_TYPE), inode, name));

@@ -1,8 +1,10 @@
 package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDWR;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_ADDFD_FLAG_SETFD;
 import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_IOCTL_NOTIF_ADDFD;
 import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_IOCTL_NOTIF_ID_VALID;
@@ -12,10 +14,13 @@ import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_IOCTL_NOTIF_SET_FLAG
 import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_USER_NOTIF_FD_SYNC_WAKE_UP;
 import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_USER_NOTIF_FLAG_CONTINUE;
 
+import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.SeccompData;
 import dev.ordeal.virtual.kernel.abi.Structs.SeccompNotif;
 import dev.ordeal.virtual.kernel.abi.Structs.SeccompNotifAddfd;
 import dev.ordeal.virtual.kernel.abi.Structs.SeccompNotifResp;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.io.IOException;
 
 /// The filter that hands the system calls of a program to this supervisor, and takes the answers.
@@ -29,8 +34,6 @@ final class Filter {
     private static final int LAUNCHERS_SOCKET = 3;
 
     private static final int LAUNCHERS_FILTER = 4;
-
-    private static final int NOT_PERMITTED = -1;
 
     /// Some seconds of them: a few come while the launcher starts.
     private static final int MOST_REFUSALS = 20_000;
@@ -69,7 +72,7 @@ final class Filter {
                                     + launcher.awaitEnd());
                 }
                 int copy = Linux.copy(handle, LAUNCHERS_FILTER);
-                if (copy == NOT_PERMITTED && ++refusals == MOST_REFUSALS) {
+                if (EPERM.is(copy) && ++refusals == MOST_REFUSALS) {
                     launcher.kill();
                     String unused = launcher.awaitEnd();
                     throw new IOException(
@@ -83,7 +86,7 @@ final class Filter {
                 Linux.close(copy);
                 Linux.sleep(100_000);
             }
-            throw new IOException(Requirements.explained(launcher.awaitEnd()));
+            throw new IOException(launcher.awaitEnd());
         } finally {
             Linux.close(handle);
         }
@@ -95,8 +98,8 @@ final class Filter {
     }
 
     /// Whether there is another call, or the process has ended: a sum of 1 and 2; 0 after the time.
-    int awaits(LinuxProcess process, int milliseconds) {
-        return Linux.readable(listener, process.handle, milliseconds);
+    int awaits(int pidfd, int milliseconds) {
+        return Linux.readable(listener, pidfd, milliseconds);
     }
 
     /// Takes the next call of any thread.
@@ -109,41 +112,37 @@ final class Filter {
                 : NOTICE.getInt(SeccompNotif.PID);
     }
 
-    /// Whether the call that was received last only changes what memory a process has, or reads a link or the machine's name. It is no step of the run: how
-    /// often a program makes it depends on trifles, such as the length of a path.
-    boolean isAside() {
-        int call = NOTICE.getInt(SeccompNotif.DATA + SeccompData.NR);
-        return call == SystemCall.MPROTECT
-                || call == SystemCall.PKEY_MPROTECT
-                || call == SystemCall.MREMAP
-                || call == SystemCall.UNAME
-                || call == SystemCall.READLINK
-                || call == SystemCall.READLINKAT;
-    }
+    /// A system call that waits for its answer.
+    ///
+    /// @param returnsTo the address of the instruction after the call
+    record Notification(long id, int number, long returnsTo) {}
 
-    /// Tells a thread the call that was received last.
-    void tell(LinuxThread thread) {
-        for (int i = 0; i < thread.arguments.length; i++) {
-            thread.arguments[i] =
-                    NOTICE.getLong(SeccompNotif.DATA + SeccompData.ARGS + Long.BYTES * i);
+    /// The call that was received last.
+    ///
+    /// @param arguments is filled with its arguments
+    Notification last(long[] arguments) {
+        for (int i = 0; i < arguments.length; i++) {
+            arguments[i] = NOTICE.getLong(SeccompNotif.DATA + SeccompData.ARGS + Long.BYTES * i);
         }
-        thread.returnsTo = NOTICE.getLong(SeccompNotif.DATA + SeccompData.INSTRUCTION_POINTER);
-        thread.calls(
-                NOTICE.getLong(SeccompNotif.ID), NOTICE.getInt(SeccompNotif.DATA + SeccompData.NR));
+        return new Notification(
+                NOTICE.getLong(SeccompNotif.ID),
+                NOTICE.getInt(SeccompNotif.DATA + SeccompData.NR),
+                NOTICE.getLong(SeccompNotif.DATA + SeccompData.INSTRUCTION_POINTER));
     }
 
-    void answer(LinuxThread thread, long answer) {
-        boolean byKernel = answer == Calls.BY_KERNEL;
-        ANSWER.putLong(SeccompNotifResp.ID, thread.notification);
-        ANSWER.putLong(SeccompNotifResp.VAL, byKernel || answer < 0 ? 0 : answer);
-        ANSWER.putInt(SeccompNotifResp.ERROR, byKernel || answer >= 0 ? 0 : (int) answer);
-        ANSWER.putInt(SeccompNotifResp.FLAGS, byKernel ? SECCOMP_USER_NOTIF_FLAG_CONTINUE : 0);
+    void answer(long id, Result result) {
+        boolean fails = result instanceof Errno;
+        ANSWER.putLong(SeccompNotifResp.ID, id);
+        ANSWER.putLong(SeccompNotifResp.VAL, fails ? 0 : result.raw());
+        ANSWER.putInt(SeccompNotifResp.ERROR, fails ? (int) result.raw() : 0);
+        ANSWER.putInt(
+                SeccompNotifResp.FLAGS, result == BY_KERNEL ? SECCOMP_USER_NOTIF_FLAG_CONTINUE : 0);
         int unused = Linux.ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, ANSWER);
     }
 
     /// Whether the kernel still waits for the answer: not if the thread is being killed.
-    boolean awaitsAnswer(LinuxThread thread) {
-        ANSWER.putLong(SeccompNotifResp.ID, thread.notification);
+    boolean awaitsAnswer(long id) {
+        ANSWER.putLong(SeccompNotifResp.ID, id);
         return Linux.ioctl(listener, SECCOMP_IOCTL_NOTIF_ID_VALID, ANSWER) >= 0;
     }
 
@@ -151,8 +150,8 @@ final class Filter {
     ///
     /// @param real one of this supervisor that looks like it; negative for any
     /// @param at its number; negative: the lowest free one
-    int add(LinuxThread thread, int real, boolean closesOnExec, int at) {
-        DESCRIPTOR.putLong(SeccompNotifAddfd.ID, thread.notification);
+    int add(long id, int real, boolean closesOnExec, int at) {
+        DESCRIPTOR.putLong(SeccompNotifAddfd.ID, id);
         DESCRIPTOR.putInt(SeccompNotifAddfd.FLAGS, at < 0 ? 0 : SECCOMP_ADDFD_FLAG_SETFD);
         DESCRIPTOR.putInt(SeccompNotifAddfd.SRCFD, real < 0 ? devNull : real);
         DESCRIPTOR.putInt(SeccompNotifAddfd.NEWFD, Math.max(0, at));

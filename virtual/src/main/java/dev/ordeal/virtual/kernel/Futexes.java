@@ -1,10 +1,28 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Errno.EAGAIN;
+import static dev.ordeal.virtual.kernel.abi.Errno.EDEADLK;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOSYS;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
+import static dev.ordeal.virtual.kernel.abi.Errno.ETIMEDOUT;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_BITSET_MATCH_ANY;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_CMD_MASK;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_CMP_REQUEUE;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_LOCK_PI;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_LOCK_PI2;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_OP_ADD;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_OP_ANDN;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_OP_CMP_EQ;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_OP_CMP_GT;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_OP_CMP_LE;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_OP_CMP_LT;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_OP_CMP_NE;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_OP_OPARG_SHIFT;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_OP_OR;
+import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_OP_SET;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_OWNER_DIED;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_PRIVATE_FLAG;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_REQUEUE;
@@ -17,7 +35,10 @@ import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_WAIT_BITSET;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_WAKE;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_WAKE_BITSET;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_WAKE_OP;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,131 +50,146 @@ final class Futexes {
     /// The same place in the memory of all processes that share it.
     private record Place(String space, long address) {}
 
-    private record Waiter(LinuxThread thread, long call, int bits) {
+    /// A futex word, as one thread sees it.
+    private record Word(LinuxThread thread, long address, boolean isPrivate) {
+        int get() {
+            return thread.memory().i32(address);
+        }
+
+        void set(int value) {
+            thread.memory().putInt(address, value);
+        }
+
+        /// Memory that processes share is known by its file: the same futex in all of them.
+        Place place() {
+            LinuxProcess process = thread.process;
+            if (!isPrivate && process.program.processes().areSeveral()) {
+                for (MemoryMap.Region region : MemoryMap.of(process.id)) {
+                    if (region.isShared() && region.overlaps(address, address + 1)) {
+                        return new Place(region.file(), region.inFile(address));
+                    }
+                }
+            }
+            return new Place(Long.toString(process.space), address);
+        }
+    }
+
+    private record Waiter(Word word, long call, int expected, int bits) {
+        LinuxThread thread() {
+            return word.thread;
+        }
+
         boolean isGone() {
-            return thread.callsMade() != call || thread.isOver();
+            return thread().callsMade() != call || thread().isOver();
         }
 
         boolean isAtAbandonedLock() {
-            int expected = (int) thread.arguments[2];
-            return !isGone()
-                    && (expected & (FUTEX_WAITERS | FUTEX_OWNER_DIED)) == FUTEX_WAITERS
-                    && thread.memory().i32(thread.arguments[0])
-                            == (FUTEX_WAITERS | FUTEX_OWNER_DIED);
+            int abandoned = FUTEX_WAITERS | FUTEX_OWNER_DIED;
+            return !isGone() && (expected & abandoned) == FUTEX_WAITERS && word.get() == abandoned;
         }
     }
 
     /// In the order of waiting: a place has the number of a real inode in it.
     private final Map<Place, ArrayDeque<Waiter>> waiting = new LinkedHashMap<>();
 
-    long call(LinuxThread thread) {
-        long[] a = thread.arguments;
-        int operation = (int) a[1] & ~(FUTEX_PRIVATE_FLAG | FUTEX_CLOCK_REALTIME);
-        boolean own = (a[1] & FUTEX_PRIVATE_FLAG) != 0;
-        return switch (operation) {
-            case FUTEX_WAIT, FUTEX_WAIT_BITSET ->
-                    wait(
-                            thread,
-                            own,
-                            operation == FUTEX_WAIT ? FUTEX_BITSET_MATCH_ANY : (int) a[5]);
-            case FUTEX_WAKE -> wake(place(thread, a[0], own), (int) a[2], FUTEX_BITSET_MATCH_ANY);
-            case FUTEX_WAKE_BITSET -> wake(place(thread, a[0], own), (int) a[2], (int) a[5]);
-            case FUTEX_REQUEUE -> requeue(thread, own);
+    /// @param timeout for some operations a number of waiters instead (`val2`)
+    public Result futex(
+            LinuxThread thread, long uaddr, int op, int val, long timeout, long uaddr2, int val3) {
+        if (thread.hasWaited()) {
+            return goOnWaiting(thread);
+        }
+        boolean isPrivate = (op & FUTEX_PRIVATE_FLAG) != 0;
+        Word word = new Word(thread, uaddr, isPrivate);
+        Word second = new Word(thread, uaddr2, isPrivate);
+        int clock = (op & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+        return switch (op & FUTEX_CMD_MASK) {
+            case FUTEX_WAIT -> wait(word, val, FUTEX_BITSET_MATCH_ANY, relative(thread, timeout));
+            case FUTEX_WAIT_BITSET -> wait(word, val, val3, absolute(thread, clock, timeout));
+            case FUTEX_WAKE -> Result.of(wake(word.place(), val, FUTEX_BITSET_MATCH_ANY));
+            case FUTEX_WAKE_BITSET -> Result.of(wake(word.place(), val, val3));
+            case FUTEX_REQUEUE -> requeue(word, val, second, (int) timeout);
             case FUTEX_CMP_REQUEUE ->
-                    thread.memory().i32(a[0]) == (int) a[5]
-                            ? requeue(thread, own)
-                            : LinuxError.AGAIN;
-            case FUTEX_WAKE_OP -> change(thread, own);
-            case FUTEX_LOCK_PI, FUTEX_LOCK_PI2, FUTEX_TRYLOCK_PI -> lock(thread, own, operation);
-            case FUTEX_UNLOCK_PI -> unlock(thread, own);
-            default -> LinuxError.NOT_THERE;
+                    word.get() == val3 ? requeue(word, val, second, (int) timeout) : EAGAIN;
+            case FUTEX_WAKE_OP -> wakeOp(word, val, second, (int) timeout, val3);
+            case FUTEX_LOCK_PI -> lockPi(word, absolute(thread, CLOCK_REALTIME, timeout));
+            case FUTEX_LOCK_PI2 -> lockPi(word, absolute(thread, clock, timeout));
+            case FUTEX_TRYLOCK_PI -> tryLockPi(word);
+            case FUTEX_UNLOCK_PI -> unlockPi(word);
+            default -> ENOSYS;
         };
     }
 
-    private long wait(LinuxThread thread, boolean own, int bits) {
-        long[] a = thread.arguments;
-        if (thread.isWoken()) {
-            return 0;
-        }
-        if (thread.hasWaited()) {
-            if (thread.isLate()) {
-                waiting.values().forEach(each -> each.removeIf(one -> one.thread == thread));
-                return LinuxError.TIMED_OUT;
-            }
-            return Calls.WAITS;
-        }
-        if (thread.memory().i32(a[0]) != (int) a[2]) {
-            return LinuxError.AGAIN;
-        }
-        if (a[3] != 0) {
-            long time = thread.memory().nanos(a[3]);
-            boolean relative = ((int) a[1] & 127) == FUTEX_WAIT;
-            int clock = (a[1] & FUTEX_CLOCK_REALTIME) != 0 ? 0 : 1;
-            LinuxProgram program = thread.process.program;
-            thread.waitsUntil(relative ? program.nanos() + time : program.worldTime(clock, time));
-        }
-        waiting.computeIfAbsent(place(thread, a[0], own), each -> new ArrayDeque<>())
-                .add(new Waiter(thread, thread.callsMade(), bits));
-        return Calls.WAITS;
+    private static long relative(LinuxThread thread, long timeout) {
+        return timeout == 0
+                ? LinuxThread.NEVER
+                : thread.process.program.nanos() + thread.memory().nanos(timeout);
     }
 
-    private static int number(LinuxThread thread) {
-        return LinuxProcess.innerNumber(thread.process.id, thread.id);
+    private static long absolute(LinuxThread thread, int clock, long timeout) {
+        return timeout == 0
+                ? LinuxThread.NEVER
+                : thread.process.program.worldTime(clock, thread.memory().nanos(timeout));
     }
 
-    private long lock(LinuxThread thread, boolean own, int operation) {
-        long[] a = thread.arguments;
+    private Result goOnWaiting(LinuxThread thread) {
         if (thread.isWoken()) {
-            return 0; // Its last owner has given it to this thread.
+            return OK;
         }
-        if (thread.hasWaited()) {
-            if (thread.isLate()) {
-                waiting.values().forEach(each -> each.removeIf(one -> one.thread == thread));
-                return LinuxError.TIMED_OUT;
-            }
-            return Calls.WAITS;
+        if (!thread.isLate()) {
+            return BLOCKED;
         }
-        int word = thread.memory().i32(a[0]);
-        int number = number(thread);
-        if ((word & FUTEX_TID_MASK) == 0) {
-            thread.memory().putInt(a[0], number | (word & FUTEX_OWNER_DIED));
-            return 0;
+        waiting.values().forEach(queue -> queue.removeIf(waiter -> waiter.thread() == thread));
+        return ETIMEDOUT;
+    }
+
+    private Result wait(Word word, int expected, int bits, long deadline) {
+        return word.get() == expected ? enqueue(word, expected, bits, deadline) : EAGAIN;
+    }
+
+    private Result enqueue(Word word, int expected, int bits, long deadline) {
+        word.thread.waitsUntil(deadline);
+        waiting.computeIfAbsent(word.place(), each -> new ArrayDeque<>())
+                .add(new Waiter(word, word.thread.callsMade(), expected, bits));
+        return BLOCKED;
+    }
+
+    /// The word of a lock with priority inheritance has the tid of its owner.
+    private static Result tryLockPi(Word word) {
+        int value = word.get();
+        int owner = value & FUTEX_TID_MASK;
+        if (owner == 0) {
+            word.set(word.thread.number() | (value & FUTEX_OWNER_DIED));
+            return OK;
         }
-        if ((word & FUTEX_TID_MASK) == number) {
-            return LinuxError.DEADLOCK;
+        return owner == word.thread.number() ? EDEADLK : EAGAIN;
+    }
+
+    private Result lockPi(Word word, long deadline) {
+        Result result = tryLockPi(word);
+        if (result != EAGAIN) {
+            return result;
         }
-        if (operation == FUTEX_TRYLOCK_PI) {
-            return LinuxError.AGAIN;
-        }
-        thread.memory().putInt(a[0], word | FUTEX_WAITERS);
-        if (a[3] != 0) {
-            boolean isWall = operation == FUTEX_LOCK_PI || (a[1] & FUTEX_CLOCK_REALTIME) != 0;
-            long time = thread.memory().nanos(a[3]);
-            thread.waitsUntil(thread.process.program.worldTime(isWall ? 0 : 1, time));
-        }
-        waiting.computeIfAbsent(place(thread, a[0], own), each -> new ArrayDeque<>())
-                .add(new Waiter(thread, thread.callsMade(), FUTEX_BITSET_MATCH_ANY));
-        return Calls.WAITS;
+        word.set(word.get() | FUTEX_WAITERS);
+        return enqueue(word, 0, FUTEX_BITSET_MATCH_ANY, deadline);
     }
 
     /// Gives a lock to whoever has waited longest.
-    private long unlock(LinuxThread thread, boolean own) {
-        long at = thread.arguments[0];
-        if ((thread.memory().i32(at) & FUTEX_TID_MASK) != number(thread)) {
-            return LinuxError.NOT_PERMITTED;
+    private Result unlockPi(Word word) {
+        if ((word.get() & FUTEX_TID_MASK) != word.thread.number()) {
+            return EPERM;
         }
-        ArrayDeque<Waiter> queue = waiting.get(place(thread, at, own));
+        ArrayDeque<Waiter> queue = waiting.get(word.place());
         Waiter next = null;
         while (queue != null && next == null && !queue.isEmpty()) {
             next = queue.remove();
             next = next.isGone() ? null : next;
         }
         int waiters = queue == null || queue.isEmpty() ? 0 : FUTEX_WAITERS;
-        thread.memory().putInt(at, next == null ? 0 : number(next.thread) | waiters);
+        word.set(next == null ? 0 : next.thread().number() | waiters);
         if (next != null) {
-            next.thread.wakeForGood();
+            next.thread().wakeForGood();
         }
-        return 0;
+        return OK;
     }
 
     private int wake(Place place, int most, int bits) {
@@ -168,7 +204,7 @@ final class Futexes {
                 each.remove(); // A signal has ended its wait.
             } else if ((waiter.bits & bits) != 0) {
                 each.remove();
-                waiter.thread.wakeForGood();
+                waiter.thread().wakeForGood();
                 woken++;
             }
         }
@@ -180,8 +216,16 @@ final class Futexes {
 
     /// After a thread has ended, or changed a word that others wait at.
     void wakeAll(LinuxThread by, long address) {
-        int unused = wake(place(by, address, false), Integer.MAX_VALUE, FUTEX_BITSET_MATCH_ANY);
-        unused = wake(place(by, address, true), Integer.MAX_VALUE, FUTEX_BITSET_MATCH_ANY);
+        int unused =
+                wake(
+                        new Word(by, address, false).place(),
+                        Integer.MAX_VALUE,
+                        FUTEX_BITSET_MATCH_ANY);
+        unused =
+                wake(
+                        new Word(by, address, true).place(),
+                        Integer.MAX_VALUE,
+                        FUTEX_BITSET_MATCH_ANY);
     }
 
     /// After a thread has ended: the kernel has marked the robust locks that it had.
@@ -190,7 +234,7 @@ final class Futexes {
             for (Waiter each : List.copyOf(queue)) {
                 if (each.isAtAbandonedLock()) {
                     queue.remove(each);
-                    each.thread.wakeForGood();
+                    each.thread().wakeForGood();
                 }
             }
         }
@@ -199,71 +243,51 @@ final class Futexes {
     /// After a process has ended: it may have held locks in memory that others share. Whoever wakes looks again.
     void wakeEverybody() {
         for (ArrayDeque<Waiter> queue : List.copyOf(waiting.values())) {
-            queue.forEach(each -> each.thread.wakeForGood());
+            queue.forEach(each -> each.thread().wakeForGood());
         }
         waiting.clear();
     }
 
-    private long requeue(LinuxThread thread, boolean own) {
-        long[] a = thread.arguments;
-        Place from = place(thread, a[0], own);
-        Place to = place(thread, a[4], own);
-        int count = wake(from, (int) a[2], FUTEX_BITSET_MATCH_ANY);
+    private Result requeue(Word word, int most, Word second, int mostAtSecond) {
+        Place from = word.place();
+        Place to = second.place();
+        int count = wake(from, most, FUTEX_BITSET_MATCH_ANY);
         ArrayDeque<Waiter> queue = waiting.get(from);
-        for (int moved = 0; queue != null && moved < (int) a[3] && !queue.isEmpty(); moved++) {
+        for (int moved = 0; queue != null && moved < mostAtSecond && !queue.isEmpty(); moved++) {
             waiting.computeIfAbsent(to, each -> new ArrayDeque<>()).add(queue.remove());
             count++;
         }
-        return count;
+        return Result.of(count);
     }
 
     /// Changes the second word, wakes those at the first, and those at the second if it had a certain value.
-    private long change(LinuxThread thread, boolean own) {
-        long[] a = thread.arguments;
-        int code = (int) a[5];
+    private Result wakeOp(Word word, int most, Word second, int mostAtSecond, int code) {
         int operand = code << 8 >> 20;
-        if ((code >> 28 & 8) != 0) {
+        if ((code >> 28 & FUTEX_OP_OPARG_SHIFT) != 0) {
             operand = 1 << operand;
         }
         int compared = code << 20 >> 20;
-        int old = thread.memory().i32(a[4]);
+        int old = second.get();
         int changed =
                 switch (code >> 28 & 7) {
-                    case 0 -> operand;
-                    case 1 -> old + operand;
-                    case 2 -> old | operand;
-                    case 3 -> old & ~operand;
+                    case FUTEX_OP_SET -> operand;
+                    case FUTEX_OP_ADD -> old + operand;
+                    case FUTEX_OP_OR -> old | operand;
+                    case FUTEX_OP_ANDN -> old & ~operand;
                     default -> old ^ operand;
                 };
-        thread.memory().putInt(a[4], changed);
+        second.set(changed);
         boolean also =
                 switch (code >> 24 & 15) {
-                    case 0 -> old == compared;
-                    case 1 -> old != compared;
-                    case 2 -> old < compared;
-                    case 3 -> old <= compared;
-                    case 4 -> old > compared;
+                    case FUTEX_OP_CMP_EQ -> old == compared;
+                    case FUTEX_OP_CMP_NE -> old != compared;
+                    case FUTEX_OP_CMP_LT -> old < compared;
+                    case FUTEX_OP_CMP_LE -> old <= compared;
+                    case FUTEX_OP_CMP_GT -> old > compared;
                     default -> old >= compared;
                 };
-        int count = wake(place(thread, a[0], own), (int) a[2], FUTEX_BITSET_MATCH_ANY);
-        return also
-                ? count + wake(place(thread, a[4], own), (int) a[3], FUTEX_BITSET_MATCH_ANY)
-                : count;
-    }
-
-    /// Memory that processes share is known by its file: the same lock in all of them.
-    private static Place place(LinuxThread thread, long address, boolean own) {
-        LinuxProcess process = thread.process;
-        if (!own && process.program.processes().areSeveral()) {
-            for (MemoryMap.Region each : MemoryMap.of(process.id)) {
-                if (address >= each.from() && address < each.to()) {
-                    if (each.isShared()) {
-                        return new Place(each.file(), each.offset() + address - each.from());
-                    }
-                    break;
-                }
-            }
-        }
-        return new Place(Long.toString(process.space), address);
+        int count = wake(word.place(), most, FUTEX_BITSET_MATCH_ANY);
+        return Result.of(
+                also ? count + wake(second.place(), mostAtSecond, FUTEX_BITSET_MATCH_ANY) : count);
     }
 }

@@ -1,5 +1,10 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
+
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -40,23 +45,23 @@ final class GoMonitor {
         return from == sleepsAt;
     }
 
-    long sleep(LinuxThread thread, long nanos) {
+    Result sleep(LinuxThread thread, long nanos) {
         long now = process.program.nanos();
         if (thread.isLate()) {
             nextIdleLook = now + LONGEST_DOZE;
         } else if (!thread.hasWaited()) {
             sleeper = thread;
-            earliestEnd = now + Math.max(nanos, TimeCalls.SHORTEST_SLEEP);
+            earliestEnd = now + Math.max(nanos, LinuxThread.SHORTEST_SLEEP);
             thread.waitsUntil(Math.max(earliestEnd, nextIdleLook));
             if (isAnyStuck()) {
                 looksSoon();
             }
-            return Calls.WAITS;
+            return BLOCKED;
         } else if (now < earliestEnd || !isAnyStuck()) {
-            return Calls.WAITS;
+            return BLOCKED;
         }
         sleeper = null;
-        return 0;
+        return OK;
     }
 
     /// A thread of its process waits.
@@ -70,7 +75,7 @@ final class GoMonitor {
     private void looksSoon() {
         if (sleeper != null) {
             long left = earliestEnd - process.program.nanos();
-            sleeper.looksAgainIn(left > 0 ? left : Math.floorMod(left, TimeCalls.SHORTEST_SLEEP));
+            sleeper.looksAgainIn(left > 0 ? left : Math.floorMod(left, LinuxThread.SHORTEST_SLEEP));
         }
     }
 

@@ -1,27 +1,45 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EFAULT;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPIPE;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.EPIPE_WITHOUT_SIGNAL;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGURG;
 
-import java.util.function.Consumer;
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import org.jspecify.annotations.Nullable;
 
 /// Gives a thread its answer, and waits until it stands still again: at its next call, in a loop, or where the [Tracer] holds it.
 final class Handover {
-    /// A thread whose calls are all [no steps][Filter#isAside] is watched like one that makes none.
+    /// A thread whose calls are all [no steps][Program#isStep] is watched like one that makes none.
     private static final int ASIDES_BETWEEN_LOOKS = 32;
 
-    private final LinuxProgram program;
+    private final Program program;
     private final Filter filter;
-    private final Consumer<LinuxProcess> onEnd;
 
-    /// @param onEnd told of a process that ends while it is waited for
-    Handover(LinuxProgram program, Filter filter, Consumer<LinuxProcess> onEnd) {
+    Handover(Program program, Filter filter) {
         this.program = program;
         this.filter = filter;
-        this.onEnd = onEnd;
     }
 
-    void answer(LinuxThread thread, long answer) {
+    /// Answers a call, and waits for the thread's next one.
+    ///
+    /// @return false if it makes none
+    boolean resume(LinuxThread thread, Result result) {
+        if (result == EPIPE) {
+            program.signals.brokenPipe(thread);
+        }
+        answer(thread, result == EPIPE_WITHOUT_SIGNAL ? EPIPE : result);
+        boolean hasCalled = awaitCall(thread);
+        if (result == BY_KERNEL && !thread.isOver()) {
+            thread.carriedOut();
+            program.machine.looksForNews();
+        }
+        return hasCalled;
+    }
+
+    void answer(LinuxThread thread, Result answer) {
         program.sharedClock.tell();
         if (thread.isHeld) {
             Tracer.interrupt(thread.id);
@@ -30,7 +48,7 @@ final class Handover {
             awaitSleep(thread);
         }
         thread.answered();
-        filter.answer(thread, answer);
+        filter.answer(thread.notification, answer);
         if (thread.isHeld) {
             Tracer.awaitStop(thread.id);
             thread.carriedOut();
@@ -52,13 +70,21 @@ final class Handover {
     private void receive(LinuxThread running) {
         LinuxThread caller = program.processes().thread(filter.receive());
         if (caller != null) {
-            filter.tell(caller);
-            if (filter.isAside()) {
+            caller.calls(filter.last(caller.arguments));
+            if (!program.isStep(caller.call)) {
                 caller.answered();
-                filter.answer(caller, program.files.answerAside(caller));
+                filter.answer(caller.notification, answerAside(caller));
             } else if (caller != running) {
                 caller.ready();
             }
+        }
+    }
+
+    private Result answerAside(LinuxThread caller) {
+        try {
+            return program.dispatch(caller);
+        } catch (Memory.BadAddress | Memory.Gone e) {
+            return EFAULT;
         }
     }
 
@@ -71,11 +97,11 @@ final class Handover {
             int ready =
                     looks % ASIDES_BETWEEN_LOOKS == 0
                             ? 0
-                            : filter.awaits(thread.process, Silence.LOOK_MILLIS);
+                            : filter.awaits(thread.process.handle, Silence.LOOK_MILLIS);
             if ((ready & 1) != 0) {
                 receive(thread);
             } else if (ready != 0) {
-                onEnd.accept(thread.process);
+                program.lives().ended(thread.process);
                 return false;
             } else {
                 program.checksMemory();
@@ -156,7 +182,7 @@ final class Handover {
             throw new IllegalStateException("cannot hold " + thread);
         }
         thread.isHeld = false;
-        answer(thread, Calls.BY_KERNEL);
+        answer(thread, BY_KERNEL);
         for (Waiting waiting = new Waiting(); ; ) {
             if (Tracer.hasStopped(stops)) {
                 if (Tracer.stoppedAtEvent()) {
@@ -166,8 +192,8 @@ final class Handover {
                 boolean unused = awaitCall(thread);
                 return false;
             }
-            waiting.pause(thread.id, "finish " + SystemCall.name(thread.call));
-            int ready = filter.awaits(thread.process, 0);
+            waiting.pause(thread.id, "finish " + thread.call);
+            int ready = filter.awaits(thread.process.handle, 0);
             if ((ready & 1) != 0) {
                 receive(thread);
                 if (thread.hasCalled()) {
@@ -175,7 +201,7 @@ final class Handover {
                     return false;
                 }
             } else if (ready != 0) {
-                onEnd.accept(thread.process);
+                program.lives().ended(thread.process);
                 return false;
             }
         }

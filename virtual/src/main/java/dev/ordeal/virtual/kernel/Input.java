@@ -2,7 +2,11 @@ package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.util.List;
 
 /// The standard input of a program: what the tool writes to it.
@@ -43,13 +47,13 @@ final class Input extends Description {
     }
 
     @Override
-    long read(Memory memory, List<Memory.Piece> to) {
+    Result read(Memory memory, List<Iovec> to) {
         if (bytes.size() == 0) {
-            return ended || to.isEmpty() ? 0 : Calls.WAITS;
+            return ended || to.isEmpty() ? OK : BLOCKED;
         }
         byte[] taken = bytes.take(Memory.size(to));
         memory.scatter(to, taken);
-        return taken.length;
+        return Result.of(taken.length);
     }
 
     @Override

@@ -1,59 +1,49 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTNOHAND;
+import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTSYS;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGCHLD;
+
+import dev.ordeal.virtual.kernel.abi.Result;
 
 /// What a signal does to a call that waits. Mostly the call is answered with a request to restart it, which the kernel heeds after the
 /// handler.
 final class Interruption {
     private Interruption() {}
 
-    /// The answer; [Calls#WAITS] if no signal ends the wait.
-    static long of(LinuxThread thread) {
+    /// The answer; `BLOCKED` if no signal ends the wait.
+    static Result of(LinuxThread thread) {
         if (thread.signalsSeen == thread.process.signalsSent || thread.waitsForDisk) {
 
-            return Calls.WAITS;
+            return BLOCKED;
         }
         SignalState state = SignalState.of(thread.process.id, thread.id);
         if (state.pending() == 0) {
             thread.signalsSeen = thread.process.signalsSent;
-            return Calls.WAITS;
+            return BLOCKED;
         }
         WaitMask mask = WaitMask.of(thread);
         long masked = mask == null ? 0 : thread.memory().i64(mask.address());
         long admitted = ~(state.blocked() | masked);
         if ((state.own() & admitted) != 0 || isChosen(thread, state.shared() & admitted)) {
-            TimeLeft.tell(thread);
+            thread.writeTimeLeft();
             if (thread.process.threadsBegun > 1) {
                 // The kernel may have chosen another thread. A stop makes this one look for
                 // signals.
                 thread.holdAfterAnswer(() -> {});
             }
-            return thread.transferred > 0 ? thread.transferred : restart(thread);
+            // A handler cannot have a call restarted whose timeout would begin again.
+            boolean restarts = thread.honorsSaRestart && !thread.hasDeadline();
+            return thread.transferredOr(restarts ? ERESTARTSYS : ERESTARTNOHAND);
         }
         if (mask == null || (state.pending() & state.blocked() & ~masked) == 0) {
-            return Calls.WAITS;
+            return BLOCKED;
         }
-        TimeLeft.tell(thread);
+        thread.writeTimeLeft();
         mask.suspend(thread);
-        return 0;
-    }
-
-    /// A handler cannot have a call restarted whose time would begin again.
-    private static long restart(LinuxThread thread) {
-        return switch (thread.call) {
-            case SystemCall.PAUSE,
-                    SystemCall.RT_SIGTIMEDWAIT,
-                    SystemCall.SELECT,
-                    SystemCall.PSELECT6,
-                    SystemCall.POLL,
-                    SystemCall.PPOLL,
-                    SystemCall.EPOLL_WAIT,
-                    SystemCall.EPOLL_PWAIT,
-                    SystemCall.EPOLL_PWAIT2 ->
-                    LinuxError.RESTART_WITHOUT_HANDLER;
-            default ->
-                    thread.hasDeadline() ? LinuxError.RESTART_WITHOUT_HANDLER : LinuxError.RESTART;
-        };
+        return OK;
     }
 
     /// Whether this thread is to take a signal of its process. Linux prefers the first thread, and for the end of a child the one

@@ -9,6 +9,7 @@ import static dev.ordeal.virtual.kernel.abi.Mman.PROT_WRITE;
 import dev.ordeal.virtual.kernel.abi.Structs.Elf64Ehdr;
 import dev.ordeal.virtual.kernel.abi.Structs.Elf64Shdr;
 import dev.ordeal.virtual.kernel.abi.Structs.Elf64Sym;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ record KernelFunctions(LinuxProcess process, long code) {
     private static final int SHARED = 336;
 
     /// `return -ENOSYS;`, so that the program makes the system call.
-    private static final byte[] NOT_THERE = {
+    private static final byte[] RETURN_ENOSYS = {
         0x48, (byte) 0xc7, (byte) 0xc0, (byte) 0xda, -1, -1, -1, (byte) 0xc3
     };
 
@@ -66,9 +67,9 @@ record KernelFunctions(LinuxProcess process, long code) {
             case "__vdso_clock_gettime" -> Preparation.jump(process, at, code + GET_TIME);
             case "__vdso_gettimeofday" -> Preparation.jump(process, at, code + GET_TIME_OF_DAY);
             case "__vdso_time" -> Preparation.jump(process, at, code + TIME);
-            case "__vdso_getrandom" -> Preparation.write(process, at, NOT_THERE);
-            case "__vdso_getcpu" -> call(process, at, SystemCall.GETCPU);
-            case "__vdso_clock_getres" -> call(process, at, SystemCall.CLOCK_GETRES);
+            case "__vdso_getrandom" -> Preparation.write(process, at, RETURN_ENOSYS);
+            case "__vdso_getcpu" -> call(process, at, SystemCall.GETCPU.number);
+            case "__vdso_clock_getres" -> call(process, at, SystemCall.CLOCK_GETRES.number);
             default -> {}
         }
     }

@@ -1,12 +1,15 @@
 package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Errno.ECHILD;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.F_SETFD;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGCHLD;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIG_IGN;
 import static dev.ordeal.virtual.kernel.abi.Wait.WNOHANG;
 
+import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -21,7 +24,6 @@ import java.util.Map;
 /// that met this lock would wait in virtual time, and the same seed would give another run.
 final class Launcher {
     private static final int LONGEST_FAILURE = 4096;
-    private static final int NO_CHILD = -10;
     private static final int UNKNOWN_END = 255;
 
     /// How long it may take to start or to end. Both take milliseconds, unless the real machine is very busy.
@@ -76,7 +78,8 @@ final class Launcher {
         Linux.close(pipe[1]);
         if (id < 0) {
             Linux.close(pipe[0]);
-            throw new IOException("cannot start a process: error " + -id);
+            throw new IOException(
+                    "cannot start a process: posix_spawn returned " + Errno.ofRaw(id));
         }
         return new Launcher(id, pipe[0]);
     }
@@ -96,7 +99,7 @@ final class Launcher {
             if (ended == id) {
                 int signal = STATUS.getInt(0) & 0x7f;
                 exitCode = signal == 0 ? STATUS.getInt(0) >> 8 & 0xff : 128 + signal;
-            } else if (ended == NO_CHILD) {
+            } else if (ECHILD.is(ended)) {
                 exitCode = UNKNOWN_END; // Somebody else has waited for it.
             }
         }

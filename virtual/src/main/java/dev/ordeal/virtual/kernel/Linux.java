@@ -14,8 +14,10 @@ import static dev.ordeal.virtual.kernel.abi.Mman.PROT_READ;
 import static dev.ordeal.virtual.kernel.abi.Mman.PROT_WRITE;
 import static dev.ordeal.virtual.kernel.abi.Resource.RLIMIT_NOFILE;
 
+import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Structs.Stat;
 import dev.ordeal.virtual.kernel.abi.Structs.Timespec;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Array;
@@ -99,7 +101,8 @@ final class Linux {
     static Scratch map(int file, int size) {
         long address = call(SystemCall.MMAP, 0, size, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
         if (address < 0) {
-            throw new IllegalStateException("cannot share memory: error " + -address);
+            throw new IllegalStateException(
+                    "cannot share memory: mmap returned " + Errno.ofRaw(address));
         }
         try {
             Method buffer =
@@ -120,21 +123,21 @@ final class Linux {
         }
     }
 
-    static long call(int number, long a, long b, long c, long d, long e, long f) {
+    static long call(SystemCall call, long a, long b, long c, long d, long e, long f) {
         try {
-            long result = (long) CALL.invokeExact((long) number, a, b, c, d, e, f);
+            long result = (long) CALL.invokeExact((long) call.number, a, b, c, d, e, f);
             return result == -1 ? -ERROR.getInt(0) : result;
         } catch (Throwable impossible) {
             throw new IllegalStateException(impossible);
         }
     }
 
-    static long call(int number, long a, long b, long c) {
-        return call(number, a, b, c, 0, 0, 0);
+    static long call(SystemCall call, long a, long b, long c) {
+        return call(call, a, b, c, 0, 0, 0);
     }
 
-    static long call(int number, long a, long b, long c, long d) {
-        return call(number, a, b, c, d, 0, 0);
+    static long call(SystemCall call, long a, long b, long c, long d) {
+        return call(call, a, b, c, d, 0, 0);
     }
 
     static int ioctl(int descriptor, long request, Scratch argument) {
@@ -227,7 +230,8 @@ final class Linux {
             SMALL.put(bytes, done, size);
             long written = call(SystemCall.PWRITE64, file, SMALL.address, size, done);
             if (written <= 0) {
-                throw new IllegalStateException("cannot keep a file in memory: " + written);
+                throw new IllegalStateException(
+                        "cannot keep a file in memory: pwrite64 returned " + Errno.ofRaw(written));
             }
             done += (int) written;
         }

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// One process of a [LinuxProgram]: an address space, descriptors and threads.
+/// One process of a [Program]: an address space, descriptors and threads.
 final class LinuxProcess {
     private static final int PAGE_BYTES = 4096;
     private static final long LONGEST_END = 60_000_000_000L;
 
-    final LinuxProgram program;
+    final Program program;
 
     /// Who hears of its end; null if none of the program's processes does.
     @Nullable LinuxProcess parent;
@@ -75,7 +75,7 @@ final class LinuxProcess {
     private int memoryFile = -1;
 
     LinuxProcess(
-            LinuxProgram program,
+            Program program,
             @Nullable LinuxProcess parent,
             int id,
             long space,
@@ -219,7 +219,7 @@ final class LinuxProcess {
             descriptors = descriptors.copy();
         }
         descriptors.exec();
-        program.files.locks().givenBack();
+        program.locks.givenBack();
         timers.forEach(Alarm::close);
         timers.clear();
         space = newSpace;
@@ -247,7 +247,7 @@ final class LinuxProcess {
         }
         closeMemory();
         Linux.close(handle);
-        program.files.locks().ended(this);
+        program.locks.ended(this);
     }
 
     @Override

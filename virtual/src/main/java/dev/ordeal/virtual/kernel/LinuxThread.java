@@ -1,12 +1,22 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+
+import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import dev.ordeal.virtual.world.Strand;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// One thread of a program. It runs until its next system call, which is answered when the scheduler draws it again. While it waits, its
 /// call stays unanswered.
 final class LinuxThread extends Strand {
     static final long NEVER = Long.MAX_VALUE;
+
+    /// Runtimes that poll every few microseconds would be most of the work. POSIX lets a sleep be longer.
+    static final long SHORTEST_SLEEP = 1_000_000;
 
     final LinuxProcess process;
 
@@ -20,7 +30,8 @@ final class LinuxThread extends Strand {
 
     // The call that it has made
     long notification;
-    int call;
+    SystemCall call = SystemCall.UNKNOWN;
+    private int callNumber;
     final long[] arguments = new long[6];
 
     /// The address of the instruction after the call.
@@ -38,6 +49,20 @@ final class LinuxThread extends Strand {
 
     /// The bytes that its call has written or read so far, while it waits to go on with the rest.
     int transferred;
+
+    /// Whether a signal handler with `SA_RESTART` restarts its call; see signal(7).
+    boolean honorsSaRestart;
+
+    /// The address of the signals that it blocks during this call; 0 if there is none.
+    long sigmask;
+
+    /// Tells the program the nanoseconds that its call has not waited; null if it does not ask.
+    @Nullable LongConsumer timeLeft;
+
+    @Nullable BooleanSupplier resumption;
+
+    /// What a [Description] runs when the thread may go on.
+    final Runnable waker = this::wake;
 
     /// No signal ends such a wait.
     boolean waitsForDisk;
@@ -128,9 +153,15 @@ final class LinuxThread extends Strand {
     }
 
     /// It has made another call.
-    void calls(long notification, int call) {
-        this.notification = notification;
-        this.call = call;
+    void calls(Filter.Notification made) {
+        notification = made.id();
+        callNumber = made.number();
+        call = SystemCall.of(callNumber);
+        returnsTo = made.returnsTo();
+        resumption = null;
+        honorsSaRestart = true;
+        sigmask = 0;
+        timeLeft = null;
         callsMade++;
         signalsBeforeCall = process.signalsSent;
         waited = false;
@@ -140,6 +171,35 @@ final class LinuxThread extends Strand {
         transferred = 0;
         countingSpins = 0;
         deadline = NEVER;
+    }
+
+    /// Fails its call, and names it in the program's log.
+    ///
+    /// @param what the part of the call that is not supported; empty for all of it
+    Errno refuse(String what, Errno errno) {
+        logUnsupported(what, "returned " + errno);
+        return errno;
+    }
+
+    /// Says in the program's log that a part of its call has no effect.
+    void logIgnored(String what) {
+        logUnsupported(what, "ignored");
+    }
+
+    private void logUnsupported(String what, String outcome) {
+        String part = what.isEmpty() ? "" : " (" + what + ")";
+        process.program.says("unsupported system call " + place() + part + ": " + outcome);
+    }
+
+    /// Leaves its call to the kernel, under the eyes of something else than [Handover#resume].
+    Result resumeBy(BooleanSupplier resumption) {
+        this.resumption = resumption;
+        return BY_KERNEL;
+    }
+
+    /// A call that has moved some bytes returns their number, and leaves the failure to the next one.
+    Result transferredOr(Result failure) {
+        return transferred > 0 ? Result.of(transferred) : failure;
     }
 
     void answered() {
@@ -208,8 +268,15 @@ final class LinuxThread extends Strand {
         return deadline != NEVER;
     }
 
-    long nanosLeft() {
-        return Math.max(0, deadline - process.program.nanos());
+    /// To be called when its wait ends.
+    void writeTimeLeft() {
+        if (timeLeft != null && hasDeadline()) {
+            try {
+                timeLeft.accept(Math.max(0, deadline - process.program.nanos()));
+            } catch (Memory.BadAddress e) {
+                // It gave no address, or that of a constant, which Linux accepts too.
+            }
+        }
     }
 
     /// Looks at its call again after a while, whatever happens.
@@ -280,6 +347,6 @@ final class LinuxThread extends Strand {
 
     @Override
     protected String place() {
-        return SystemCall.name(call);
+        return call == SystemCall.UNKNOWN ? Integer.toString(callNumber) : call.toString();
     }
 }

@@ -5,8 +5,10 @@ import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_FILES;
 import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_THREAD;
 import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_VFORK;
 import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_VM;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
 
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// comes at the same moment.
 final class Lives {
 
-    private final LinuxProgram program;
+    private final Program program;
     private final Filter filter;
     private final Handover handover;
     private final Processes processes;
     private final Futexes futexes;
 
-    Lives(LinuxProgram program, Filter filter, Handover handover, Futexes futexes) {
+    Lives(Program program, Filter filter, Handover handover, Futexes futexes) {
         this.program = program;
         this.filter = filter;
         this.handover = handover;
@@ -32,19 +34,13 @@ final class Lives {
     /// The first call of the program is there.
     void begins(Descriptors descriptors) {
         LinuxThread first = processes.first(filter.receive(), descriptors);
-        filter.tell(first);
+        first.calls(filter.last(first.arguments));
         first.ready();
     }
 
     /// A new thread or process stands still until its maker has made its next call.
-    boolean forks(LinuxThread thread) {
-        long flags =
-                switch (thread.call) {
-                    case SystemCall.CLONE -> thread.arguments[0];
-                    case SystemCall.VFORK -> CLONE_VM | CLONE_VFORK;
-                    default -> 0;
-                };
-        long cleared = (flags & CLONE_CHILD_CLEARTID) == 0 ? 0 : thread.arguments[3];
+    boolean forks(LinuxThread thread, long flags, long childTid) {
+        long cleared = (flags & CLONE_CHILD_CLEARTID) == 0 ? 0 : childTid;
         if (!handover.holds(thread, thread.id)) {
             return !thread.isOver();
         }
@@ -102,8 +98,8 @@ final class Lives {
         if (!handover.awaitCall(first)) {
             return;
         }
-        int unused = filter.add(first, SharedMemory.FILE, false, descriptor);
-        handover.answer(first, Calls.BY_KERNEL);
+        int unused = filter.add(first.notification, SharedMemory.FILE, false, descriptor);
+        handover.answer(first, BY_KERNEL);
         if (!handover.awaitCall(first)) {
             return;
         }
@@ -115,7 +111,7 @@ final class Lives {
                 first.process.batch = new Batch(first.process);
             }
         }
-        handover.answer(first, Calls.BY_KERNEL);
+        handover.answer(first, BY_KERNEL);
     }
 
     // Ends
@@ -129,7 +125,7 @@ final class Lives {
         if (thread.id == process.id) {
             retire(thread);
         } else {
-            handover.answer(thread, Calls.BY_KERNEL);
+            handover.answer(thread, BY_KERNEL);
             awaitGone("/proc/" + process.id + "/task/" + thread.id, thread.id);
         }
         processes.remove(thread);
@@ -165,9 +161,9 @@ final class Lives {
             Tracer.interrupt(lender.id);
             lender.isHeld = true;
         }
-        handover.answer(thread, Calls.BY_KERNEL);
+        handover.answer(thread, BY_KERNEL);
         if (process.retired != null && thread.call == SystemCall.EXIT) {
-            filter.answer(process.retired, Calls.BY_KERNEL);
+            filter.answer(process.retired.notification, BY_KERNEL);
         }
         ended(process);
     }
@@ -181,7 +177,7 @@ final class Lives {
                         .orElse(null);
         SignalState state = SignalState.of(process.id, calling == null ? process.id : calling.id);
         return (state.pending() & SignalState.bit(SIGKILL)) != 0
-                || (calling != null && !filter.awaitsAnswer(calling))
+                || (calling != null && !filter.awaitsAnswer(calling.notification))
                 || process.hasEnded(0);
     }
 

@@ -1,16 +1,35 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EADDRINUSE;
+import static dev.ordeal.virtual.kernel.abi.Errno.ECONNREFUSED;
+import static dev.ordeal.virtual.kernel.abi.Errno.ECONNRESET;
+import static dev.ordeal.virtual.kernel.abi.Errno.EEXIST;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Errno.EISCONN;
+import static dev.ordeal.virtual.kernel.abi.Errno.EMSGSIZE;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOENT;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOTCONN;
+import static dev.ordeal.virtual.kernel.abi.Errno.EOPNOTSUPP;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPIPE;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPROTOTYPE;
+import static dev.ordeal.virtual.kernel.abi.Errno.EROFS;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.EPIPE_WITHOUT_SIGNAL;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 import static dev.ordeal.virtual.kernel.abi.Sockets.AF_UNIX;
 import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_PEEK;
 import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_DGRAM;
 import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_SEQPACKET;
 import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_STREAM;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -72,30 +91,30 @@ final class LocalSocket extends Socket {
     // Names
 
     @Override
-    long bind(LinuxThread thread, long at, int size) {
+    Result bind(LinuxThread thread, long at, int size) {
         String given = SocketName.local(thread.memory(), at, size);
         if (!name.isEmpty()) {
-            return given.isEmpty() ? 0 : LinuxError.INVALID;
+            return given.isEmpty() ? OK : EINVAL;
         }
         String wanted = given.isEmpty() ? freeName() : given;
         String absolute = place(thread, wanted, false);
         if (!absolute.startsWith("@")) {
-            long made = makeFile(absolute);
-            if (made < 0) {
-                return made == LinuxError.EXISTS ? LinuxError.ADDRESS_IN_USE : made;
+            Result made = makeFile(absolute);
+            if (made instanceof Errno) {
+                return made == EEXIST ? EADDRINUSE : made;
             }
-        } else if (program.localSockets().containsKey(absolute)) {
-            return LinuxError.ADDRESS_IN_USE;
+        } else if (MachineSockets.of(program.host).sockets.containsKey(absolute)) {
+            return EADDRINUSE;
         }
         name = wanted;
         path = absolute;
-        program.localSockets().put(path, this);
-        return 0;
+        MachineSockets.of(program.host).sockets.put(path, this);
+        return OK;
     }
 
     /// For a socket that leaves its name to the kernel.
     private String freeName() {
-        MachineState machine = MachineState.of(program.host);
+        MachineSockets machine = MachineSockets.of(program.host);
         String free;
         do {
             free = "@" + HexFormat.of().toHexDigits(machine.namesGiven++, 5);
@@ -104,15 +123,15 @@ final class LocalSocket extends Socket {
     }
 
     @Override
-    long listen(int most) {
+    Result listen(int most) {
         if (type() == SOCK_DGRAM) {
-            return LinuxError.NOT_SUPPORTED;
+            return EOPNOTSUPP;
         }
         if (name.isEmpty() || peer != null) {
-            return LinuxError.INVALID;
+            return EINVAL;
         }
         listens = true;
-        return 0;
+        return OK;
     }
 
     @Override
@@ -139,38 +158,38 @@ final class LocalSocket extends Socket {
     }
 
     /// The supervisor makes the file, and is not kept from the real file system as the program is.
-    private long makeFile(String path) {
+    private Result makeFile(String path) {
         if (path.isEmpty()) {
-            return LinuxError.NO_ENTRY;
+            return ENOENT;
         }
-        if (!program.files.paths().isOnDisk(path)) {
+        if (!program.paths.isOnDisk(path)) {
             program.cannotWrite(path);
-            return LinuxError.READ_ONLY;
+            return EROFS;
         }
-        return Linux.makeSocket(program.files.paths().real(path));
+        return Result.ofRaw(Linux.makeSocket(program.paths.real(path)));
     }
 
     @Override
-    long connect(LinuxThread thread, long at, int size) {
+    Result connect(LinuxThread thread, long at, int size) {
         String wanted = place(thread, SocketName.local(thread.memory(), at, size), true);
-        LocalSocket there = program.localSockets().get(wanted);
+        LocalSocket there = MachineSockets.of(program.host).sockets.get(wanted);
         if (there == null) {
-            return wanted.startsWith("@") || Linux.exists(program.files.paths().real(wanted))
-                    ? LinuxError.REFUSED
-                    : LinuxError.NO_ENTRY;
+            return wanted.startsWith("@") || Linux.exists(program.paths.real(wanted))
+                    ? ECONNREFUSED
+                    : ENOENT;
         }
         if (there.type() != type()) {
-            return wanted.startsWith("@") ? LinuxError.REFUSED : LinuxError.WRONG_TYPE;
+            return wanted.startsWith("@") ? ECONNREFUSED : EPROTOTYPE;
         }
         if (type() == SOCK_DGRAM) {
             peer = there;
-            return 0;
+            return OK;
         }
         if (peer != null) {
-            return LinuxError.CONNECTED;
+            return EISCONN;
         }
         if (!there.listens || there.inputShut) {
-            return LinuxError.REFUSED;
+            return ECONNREFUSED;
         }
         LocalSocket accepted = new LocalSocket(there.owner, type());
         accepted.name = there.name;
@@ -178,7 +197,7 @@ final class LocalSocket extends Socket {
         peer = accepted;
         there.backlog.add(accepted);
         there.changed();
-        return 0;
+        return OK;
     }
 
     @Override
@@ -224,8 +243,8 @@ final class LocalSocket extends Socket {
     }
 
     @Override
-    int takeError() {
-        int error = isReset ? (int) -LinuxError.RESET : 0;
+    Result takeError() {
+        Result error = isReset ? ECONNRESET : OK;
         isReset = false;
         return error;
     }
@@ -239,26 +258,26 @@ final class LocalSocket extends Socket {
     }
 
     @Override
-    long receive(Memory memory, List<Memory.Piece> to, int flags, Envelope envelope) {
+    Result receive(Memory memory, List<Iovec> to, int flags, Envelope envelope) {
         if (peer == null && type() != SOCK_DGRAM) {
-            return type() == SOCK_STREAM ? LinuxError.INVALID : LinuxError.NOT_CONNECTED;
+            return type() == SOCK_STREAM ? EINVAL : ENOTCONN;
         }
         if (isReset && (type() == SOCK_SEQPACKET || arrived.size() == 0)) {
-            return -takeError();
+            return takeError();
         }
         int room = Memory.size(to);
         int size;
         String sender;
         if (type() == SOCK_STREAM) {
             if (arrived.size() == 0) {
-                return inputShut || room == 0 ? 0 : Calls.WAITS;
+                return inputShut || room == 0 ? OK : BLOCKED;
             }
             size = parcels.readable(room);
             sender = peer == null ? "" : peer.name;
         } else {
             Packet packet = packets.peek();
             if (packet == null) {
-                return type() == SOCK_SEQPACKET && inputShut ? 0 : noPacket(inputShut, flags);
+                return type() == SOCK_SEQPACKET && inputShut ? OK : noPacket(inputShut, flags);
             }
             size = packet.size;
             sender = packet.sender;
@@ -269,7 +288,7 @@ final class LocalSocket extends Socket {
         }
         byte[] bytes = (flags & MSG_PEEK) == 0 ? take(size) : arrived.peek(size);
         memory.scatter(to, bytes);
-        return Math.min(bytes.length, room);
+        return Result.of(Math.min(bytes.length, room));
     }
 
     private byte[] take(int most) {
@@ -305,31 +324,29 @@ final class LocalSocket extends Socket {
     }
 
     @Override
-    long write(Memory memory, List<Memory.Piece> from) {
+    Result write(Memory memory, List<Iovec> from) {
         return writeBytes(memory.gather(from));
     }
 
     @Override
-    long writeBytes(byte[] bytes) {
+    Result writeBytes(byte[] bytes) {
         LocalSocket to = peer;
         if (to == null) {
-            return LinuxError.NOT_CONNECTED;
+            return ENOTCONN;
         }
         if (type() == SOCK_DGRAM && to.isClosed()) {
-            return LinuxError.REFUSED;
+            return ECONNREFUSED;
         }
         if (outputShut || to.inputShut) {
-            return type() == SOCK_STREAM
-                    ? LinuxError.BROKEN_PIPE
-                    : Turns.BROKEN_PIPE_WITHOUT_SIGNAL;
+            return type() == SOCK_STREAM ? EPIPE : EPIPE_WITHOUT_SIGNAL;
         }
         boolean whole = type() != SOCK_STREAM;
         if (whole && bytes.length > ROOM) {
-            return LinuxError.TOO_LONG;
+            return EMSGSIZE;
         }
         if (to.arrived.room() == 0 || (whole && to.arrived.room() < bytes.length)) {
             to.senders.add(this);
-            return Calls.WAITS;
+            return BLOCKED;
         }
         byte[] part =
                 bytes.length <= to.arrived.room() ? bytes : Arrays.copyOf(bytes, to.arrived.room());
@@ -340,26 +357,26 @@ final class LocalSocket extends Socket {
             to.packets.add(new Packet(part.length, name));
         }
         to.changed();
-        return part.length;
+        return Result.of(part.length);
     }
 
     /// Sends a packet to a name.
-    long send(LinuxThread thread, byte[] bytes, long at, int size) {
+    Result send(LinuxThread thread, byte[] bytes, long at, int size) {
         LocalSocket before = peer;
-        long found = connect(thread, at, size);
-        long sent = found < 0 ? found : writeBytes(bytes);
+        Result found = connect(thread, at, size);
+        Result sent = found instanceof Errno ? found : writeBytes(bytes);
         peer = before;
         return sent;
     }
 
     @Override
-    long shutdown(boolean input, boolean output) {
+    Result shutdown(boolean input, boolean output) {
         inputShut |= input;
         outputShut |= output;
         changed();
         tellPeer(input, output);
         wakeSenders();
-        return 0;
+        return OK;
     }
 
     /// The other end of a connection has the opposite directions ended.
@@ -373,7 +390,7 @@ final class LocalSocket extends Socket {
 
     @Override
     void close() {
-        program.localSockets().remove(path, this);
+        MachineSockets.of(program.host).sockets.remove(path, this);
         if (peer != null && type() != SOCK_DGRAM) {
             peer.isReset = arrived.size() > 0 || !packets.isEmpty();
         }

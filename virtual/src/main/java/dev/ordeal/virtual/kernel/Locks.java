@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EAGAIN;
+import static dev.ordeal.virtual.kernel.abi.Errno.EDEADLK;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.F_GETLK;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.F_OFD_SETLK;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.F_OFD_SETLKW;
@@ -10,8 +12,12 @@ import static dev.ordeal.virtual.kernel.abi.Fcntl.F_WRLCK;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.LOCK_NB;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_CUR;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_END;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
+import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.Flock;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import dev.ordeal.virtual.world.Network;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -59,50 +65,48 @@ final class Locks {
     }
 
     /// `flock`: the lock belongs to the open file, so the supervisor can take it.
-    long whole(LinuxThread thread) {
-        long[] a = thread.arguments;
-        int file = Linux.copy(thread.process.handle, (int) a[0]);
+    Result flock(LinuxThread thread, int fd, int operation) {
+        int file = Linux.copy(thread.process.handle, fd);
         if (file < 0) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
-        long result = Linux.call(SystemCall.FLOCK, file, a[1] | LOCK_NB, 0);
+        long result = Linux.call(SystemCall.FLOCK, file, operation | LOCK_NB, 0);
         Linux.close(file);
         if (!thread.hasWaited()) {
             givenBack(); // Whoever asks for another kind of lock loses the one that it had.
         }
-        boolean waits = result == LinuxError.AGAIN && (a[1] & LOCK_NB) == 0;
-        return waits ? waits(thread, SOMEBODY) : result;
+        boolean waits = EAGAIN.is(result) && (operation & LOCK_NB) == 0;
+        return waits ? waits(thread, SOMEBODY) : Result.ofRaw(result);
     }
 
     /// `fcntl`: the lock belongs to the process, which asks the kernel when nobody has it.
-    long range(LinuxThread thread) {
-        byte[] wanted = thread.memory().bytes(thread.arguments[2], Flock.SIZE);
-        int descriptor = (int) thread.arguments[0];
+    Result fcntl(LinuxThread thread, int descriptor, int command, long lock) {
+        byte[] wanted = thread.memory().bytes(lock, Flock.SIZE);
+
         int file = Linux.copy(thread.process.handle, descriptor);
         if (file < 0) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
         holders.put(new Holder(thread.process, descriptor), FileView.inode(file));
-        long answer =
-                wanted[Flock.L_TYPE] == F_UNLCK ? Calls.BY_KERNEL : take(thread, file, wanted);
+        Result answer =
+                wanted[Flock.L_TYPE] == F_UNLCK ? BY_KERNEL : take(thread, file, command, wanted);
         Linux.close(file);
-        if (answer != Calls.WAITS && wanted[Flock.L_TYPE] != F_WRLCK) {
+        if (answer != BLOCKED && wanted[Flock.L_TYPE] != F_WRLCK) {
             givenBack(); // A shared lock may take the place of an exclusive one.
         }
         return answer;
     }
 
-    private long take(LinuxThread thread, int file, byte[] wanted) {
-        int command = (int) thread.arguments[1];
+    private Result take(LinuxThread thread, int file, int command, byte[] wanted) {
         LOCK.put(wanted, 0, Flock.SIZE);
         if (command == F_OFD_SETLKW) {
             long result = Linux.call(SystemCall.FCNTL, file, F_OFD_SETLK, LOCK.address);
-            return result == LinuxError.AGAIN ? waits(thread, SOMEBODY) : result;
+            return EAGAIN.is(result) ? waits(thread, SOMEBODY) : Result.ofRaw(result);
         }
         if (command != F_SETLKW
                 || Linux.call(SystemCall.FCNTL, file, F_GETLK, LOCK.address) < 0
                 || LOCK.getShort(Flock.L_TYPE) == F_UNLCK) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
         int holder = LOCK.getInt(Flock.L_PID);
         if (holder == thread.process.id) {
@@ -110,9 +114,9 @@ final class Locks {
             holder = otherHolder(thread.process, file);
         }
         if (holder == NOBODY) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
-        return waitsFor(holder, thread.process.id) ? LinuxError.DEADLOCK : waits(thread, holder);
+        return waitsFor(holder, thread.process.id) ? EDEADLK : waits(thread, holder);
     }
 
     /// Who else is in the way of the wanted lock. The kernel names only the first lock that it finds, also one of the asking process.
@@ -163,9 +167,9 @@ final class Locks {
         return reached.contains(other);
     }
 
-    private long waits(LinuxThread thread, int holder) {
+    private Result waits(LinuxThread thread, int holder) {
         waiting.put(thread, holder);
-        return Calls.WAITS;
+        return BLOCKED;
     }
 
     /// A process has ended, by itself or with its node.

@@ -1,11 +1,17 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.ESRCH;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.IOV_MAX;
 
+import dev.ordeal.virtual.kernel.abi.Structs.Rusage;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 
 /// The memory of one process, as its system calls mean it.
 ///
@@ -34,14 +40,14 @@ record Memory(int process) {
     private static final Scratch HERE = new Scratch(16);
     private static final Scratch THERE = new Scratch(16);
 
-    private static final int READ = SystemCall.PROCESS_VM_READV;
-    private static final int WRITE = SystemCall.PROCESS_VM_WRITEV;
+    private static final SystemCall READ = SystemCall.PROCESS_VM_READV;
+    private static final SystemCall WRITE = SystemCall.PROCESS_VM_WRITEV;
 
-    private void move(int direction, long address, int size) {
+    private void move(SystemCall direction, long address, int size) {
         HERE.putLong(0, BUFFER.address).putLong(8, size);
         THERE.putLong(0, address).putLong(8, size);
         long moved = Linux.call(direction, process, HERE.address, 1, THERE.address, 1, 0);
-        if (moved == -3) {
+        if (ESRCH.is(moved)) {
             throw new Gone(process);
         }
         if (moved != size) {
@@ -94,7 +100,7 @@ record Memory(int process) {
                 end++;
             }
             int before = bytes.length;
-            bytes = java.util.Arrays.copyOf(bytes, before + end);
+            bytes = Arrays.copyOf(bytes, before + end);
             System.arraycopy(part, 0, bytes, before, end);
             if (end < part.length) {
                 break;
@@ -164,43 +170,57 @@ record Memory(int process) {
         putLongs(address, nanos / 1_000_000_000L, nanos % 1_000_000_000L / 1_000);
     }
 
+    /// As the user time in a `struct rusage` that is empty otherwise.
+    void putRusage(long address, long nanos) {
+        put(address, new byte[Rusage.SIZE]);
+        putMicros(address + Rusage.RU_UTIME, nanos);
+    }
+
     // Pieces, as readv and writev name them
 
     /// The pieces of memory that a call reads from or writes to, one after the other.
-    record Piece(long address, int size) {}
+    record Iovec(long address, int size) {
+        /// Linux reads and writes no more in one call.
+        static final int MAX_RW_COUNT = 0x7fff_f000;
 
-    java.util.List<Piece> pieces(long address, int count) {
+        /// The buffer of a call that has one address and one size.
+        static List<Iovec> single(long address, long size) {
+            return List.of(new Iovec(address, Math.clamp(size, 0, MAX_RW_COUNT)));
+        }
+    }
+
+    List<Iovec> pieces(long address, int count) {
         if (count < 0 || count > IOV_MAX) {
             throw new BadAddress(address);
         }
         ByteBuffer list = structure(address, 16 * count);
-        java.util.List<Piece> pieces = new java.util.ArrayList<>(count);
+        List<Iovec> pieces = new ArrayList<>(count);
         while (list.hasRemaining()) {
             long at = list.getLong();
             int size = (int) Math.min(list.getLong(), Integer.MAX_VALUE / 2);
             if (size > 0) {
-                pieces.add(new Piece(at, size));
+                pieces.add(new Iovec(at, size));
             }
         }
         return pieces;
     }
 
-    byte[] gather(java.util.List<Piece> pieces) {
+    byte[] gather(List<Iovec> pieces) {
         if (pieces.size() == 1) {
             return bytes(pieces.getFirst().address, pieces.getFirst().size);
         }
         byte[] all = new byte[size(pieces)];
         int at = 0;
-        for (Piece each : pieces) {
+        for (Iovec each : pieces) {
             System.arraycopy(bytes(each.address, each.size), 0, all, at, each.size);
             at += each.size;
         }
         return all;
     }
 
-    void scatter(java.util.List<Piece> pieces, byte[] bytes) {
+    void scatter(List<Iovec> pieces, byte[] bytes) {
         int done = 0;
-        for (Piece each : pieces) {
+        for (Iovec each : pieces) {
             int size = Math.min(each.size, bytes.length - done);
             if (size <= 0) {
                 return;
@@ -211,22 +231,22 @@ record Memory(int process) {
     }
 
     /// What is left of the pieces behind so many bytes.
-    static java.util.List<Piece> behind(java.util.List<Piece> pieces, int bytes) {
+    static List<Iovec> behind(List<Iovec> pieces, int bytes) {
         if (bytes == 0) {
             return pieces;
         }
-        java.util.List<Piece> rest = new java.util.ArrayList<>(pieces.size());
+        List<Iovec> rest = new ArrayList<>(pieces.size());
         int left = bytes;
-        for (Piece each : pieces) {
+        for (Iovec each : pieces) {
             if (left < each.size) {
-                rest.add(new Piece(each.address + left, each.size - left));
+                rest.add(new Iovec(each.address + left, each.size - left));
             }
             left = Math.max(0, left - each.size);
         }
         return rest;
     }
 
-    static int size(java.util.List<Piece> pieces) {
+    static int size(List<Iovec> pieces) {
         int size = 0;
         for (int i = 0; i < pieces.size(); i++) {
             size += pieces.get(i).size;

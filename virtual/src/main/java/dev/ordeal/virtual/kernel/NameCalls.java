@@ -1,6 +1,11 @@
 package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENXIO;
+import static dev.ordeal.virtual.kernel.abi.Errno.EOPNOTSUPP;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
+import static dev.ordeal.virtual.kernel.abi.Errno.EROFS;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_REMOVEDIR;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_SYMLINK_FOLLOW;
@@ -13,7 +18,9 @@ import static dev.ordeal.virtual.kernel.abi.Fcntl.O_TMPFILE;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_TRUNC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.RENAME_EXCHANGE;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.RENAME_NOREPLACE;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
+import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.world.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,71 +32,102 @@ import org.jspecify.annotations.Nullable;
 final class NameCalls {
     private static final int CHANGES = O_ACCMODE | O_CREAT | O_TRUNC;
 
-    private final LinuxProgram program;
+    private final Program program;
     private final Paths paths;
     private final FileView view;
     private final NamedPipes pipes;
     private final Disk disk;
 
-    NameCalls(LinuxProgram program, Paths paths, MachineState machine) {
+    NameCalls(Program program) {
         this.program = program;
-        this.paths = paths;
+        paths = program.paths;
+        MachineFiles machine = MachineFiles.of(program.host);
         view = machine.view;
         pipes = machine.pipes;
         disk = program.disk;
     }
 
-    long answer(LinuxThread thread) {
-        long[] a = thread.arguments;
-        return switch (thread.call) {
-            case SystemCall.MKDIR, SystemCall.MKNOD -> create(thread, name(thread, AT_FDCWD, a[0]));
-            case SystemCall.MKDIRAT, SystemCall.MKNODAT -> create(thread, name(thread, a[0], a[1]));
-            case SystemCall.SYMLINK -> create(thread, name(thread, AT_FDCWD, a[1]));
-            case SystemCall.SYMLINKAT -> create(thread, name(thread, a[1], a[2]));
-            case SystemCall.LINK ->
-                    link(thread, name(thread, AT_FDCWD, a[0]), name(thread, AT_FDCWD, a[1]));
-            case SystemCall.LINKAT -> {
-                String from = Paths.absolute(thread.process, a[0], thread.memory().text(a[1]));
-                boolean follows = (a[4] & AT_SYMLINK_FOLLOW) != 0;
-                yield link(
-                        thread,
-                        Paths.resolved(thread.process, from, follows),
-                        name(thread, a[2], a[3]));
-            }
-            case SystemCall.UNLINK -> delete(thread, name(thread, AT_FDCWD, a[0]), false);
-            case SystemCall.RMDIR -> delete(thread, name(thread, AT_FDCWD, a[0]), true);
-            case SystemCall.UNLINKAT ->
-                    delete(thread, name(thread, a[0], a[1]), (a[2] & AT_REMOVEDIR) != 0);
-            case SystemCall.RENAME ->
-                    rename(thread, name(thread, AT_FDCWD, a[0]), name(thread, AT_FDCWD, a[1]), 0);
-            case SystemCall.RENAMEAT ->
-                    rename(thread, name(thread, a[0], a[1]), name(thread, a[2], a[3]), 0);
-            case SystemCall.RENAMEAT2 ->
-                    rename(thread, name(thread, a[0], a[1]), name(thread, a[2], a[3]), (int) a[4]);
-            default -> DiskCalls.OTHER;
-        };
+    public Result mkdir(LinuxThread thread, long pathname) {
+        return mkdirat(thread, AT_FDCWD, pathname);
     }
 
-    private static String name(LinuxThread thread, long folder, long nameAt) {
-        String path = Paths.absolute(thread.process, folder, thread.memory().text(nameAt));
-        return Paths.resolved(thread.process, path, false);
+    public Result mkdirat(LinuxThread thread, int dirfd, long pathname) {
+        return create(thread, name(thread, dirfd, pathname));
     }
 
-    long open(LinuxThread thread, String name, long flags) {
+    public Result mknod(LinuxThread thread, long pathname) {
+        return mknodat(thread, AT_FDCWD, pathname);
+    }
+
+    public Result mknodat(LinuxThread thread, int dirfd, long pathname) {
+        return create(thread, name(thread, dirfd, pathname));
+    }
+
+    public Result symlink(LinuxThread thread, long target, long linkpath) {
+        return symlinkat(thread, target, AT_FDCWD, linkpath);
+    }
+
+    public Result symlinkat(LinuxThread thread, long target, int newdirfd, long linkpath) {
+        return create(thread, name(thread, newdirfd, linkpath));
+    }
+
+    public Result link(LinuxThread thread, long oldpath, long newpath) {
+        return linkat(thread, AT_FDCWD, oldpath, AT_FDCWD, newpath, 0);
+    }
+
+    public Result linkat(
+            LinuxThread thread, int olddirfd, long oldpath, int newdirfd, long newpath, int flags) {
+        boolean follows = (flags & AT_SYMLINK_FOLLOW) != 0;
+        String from =
+                Paths.resolved(thread.process, Paths.argument(thread, olddirfd, oldpath), follows);
+        return addName(thread, from, name(thread, newdirfd, newpath));
+    }
+
+    public Result unlink(LinuxThread thread, long pathname) {
+        return unlinkat(thread, AT_FDCWD, pathname, 0);
+    }
+
+    public Result rmdir(LinuxThread thread, long pathname) {
+        return unlinkat(thread, AT_FDCWD, pathname, AT_REMOVEDIR);
+    }
+
+    public Result unlinkat(LinuxThread thread, int dirfd, long pathname, int flags) {
+        return delete(thread, name(thread, dirfd, pathname), (flags & AT_REMOVEDIR) != 0);
+    }
+
+    public Result rename(LinuxThread thread, long oldpath, long newpath) {
+        return renameat(thread, AT_FDCWD, oldpath, AT_FDCWD, newpath);
+    }
+
+    public Result renameat(
+            LinuxThread thread, int olddirfd, long oldpath, int newdirfd, long newpath) {
+        return renameat2(thread, olddirfd, oldpath, newdirfd, newpath, 0);
+    }
+
+    public Result renameat2(
+            LinuxThread thread, int olddirfd, long oldpath, int newdirfd, long newpath, int flags) {
+        return move(
+                thread, name(thread, olddirfd, oldpath), name(thread, newdirfd, newpath), flags);
+    }
+
+    private static String name(LinuxThread thread, int dirfd, long pathname) {
+        return Paths.resolved(thread.process, Paths.argument(thread, dirfd, pathname), false);
+    }
+
+    Result open(LinuxThread thread, String name, long flags) {
         boolean changes = (flags & CHANGES) != 0;
         if (!changes && pipes.isEmpty() && !FileView.isPipeOrDevice(thread.process, name)) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
         if ((flags & (O_TMPFILE | O_EXCL)) == O_TMPFILE) {
-            program.lacks("O_TMPFILE for files that get a name later");
-            return LinuxError.NOT_SUPPORTED;
+            return thread.refuse("O_TMPFILE for files that get a name later", EOPNOTSUPP);
         }
         boolean creates = (flags & O_CREAT) != 0;
         boolean onlyNew = creates && (flags & O_EXCL) != 0;
         String found = Paths.resolved(thread.process, name, !onlyNew && (flags & O_NOFOLLOW) == 0);
         Path path = paths.onDisk(found);
         if (path == null) {
-            return outside(thread.process, found, flags);
+            return outside(thread, found, flags);
         }
         FileView.Kind kind = FileView.kind(path);
         Pipe pipe = kind == FileView.Kind.PIPE && !onlyNew ? pipes.get(FileView.inode(path)) : null;
@@ -99,11 +137,11 @@ final class NameCalls {
         boolean isNew = creates && kind == FileView.Kind.MISSING;
         boolean truncates = (flags & O_TRUNC) != 0;
         if (!changes || !(isNew || (kind == FileView.Kind.FILE && !onlyNew))) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
-        program.passes(DiskCalls.CHANGE_NANOS);
+        program.passes(DiskAccess.NANOS);
         if (isNew && !hasRoom(path)) {
-            return DiskCalls.error(disk);
+            return DiskAccess.error(disk);
         }
         disk.opens(path, creates, truncates);
         if (isNew) {
@@ -111,32 +149,31 @@ final class NameCalls {
         } else if (truncates) {
             touch(path);
         }
-        return Calls.BY_KERNEL;
+        return BY_KERNEL;
     }
 
     /// The machine is read-only outside of the program's folders. The kernel sees to that, but would let root write to its settings, and
     /// anybody use pipes and devices, behind which is the real machine.
-    private long outside(LinuxProcess process, String name, long flags) {
+    private Result outside(LinuxThread thread, String name, long flags) {
         boolean isFile = name.startsWith("/") && !name.endsWith(" (deleted)");
         if (!isFile || (flags & O_PATH) != 0 || KernelFiles.isWritable(name)) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
         if (name.equals("/dev/tty")) {
-            return LinuxError.NO_DEVICE; // Shells try it. A node has no terminal.
+            return ENXIO; // Shells try it. A node has no terminal.
         }
         if (name.equals("/dev/ptmx") || name.equals("/dev/pts/ptmx")) {
-            program.lacks("terminals"); // Whoever read one would wait in the real kernel.
-            return LinuxError.NOT_PERMITTED;
+            // Whoever read one would wait in the real kernel.
+            return thread.refuse("terminals", EPERM);
         }
-        if (FileView.isPipeOrDevice(process, name)) {
-            program.lacks("pipes and devices of the real machine, such as " + name);
-            return LinuxError.NOT_PERMITTED;
+        if (FileView.isPipeOrDevice(thread.process, name)) {
+            return thread.refuse("pipes and devices of the real machine, such as " + name, EPERM);
         }
         if ((flags & CHANGES) == 0) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
         program.cannotWrite(name);
-        return KernelFiles.isKernels(name) ? LinuxError.READ_ONLY : Calls.BY_KERNEL;
+        return KernelFiles.isKernels(name) ? EROFS : BY_KERNEL;
     }
 
     private boolean hasRoom(Path path) {
@@ -169,17 +206,17 @@ final class NameCalls {
         touch(path.getParent());
     }
 
-    private long create(LinuxThread thread, String name) {
+    private Result create(LinuxThread thread, String name) {
         Path path = paths.onDisk(name);
         if (path == null || FileView.kind(path) != FileView.Kind.MISSING) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
         if (!hasRoom(path)) {
-            return DiskCalls.error(disk);
+            return DiskAccess.error(disk);
         }
         disk.createsName(path);
         thread.afterwards(() -> created(path));
-        return Calls.BY_KERNEL;
+        return BY_KERNEL;
     }
 
     /// Names cannot move from one of the program's folders to another.
@@ -187,30 +224,30 @@ final class NameCalls {
         return !Objects.equals(paths.mount(one), paths.mount(other));
     }
 
-    private long link(LinuxThread thread, String fromName, String toName) {
+    private Result addName(LinuxThread thread, String fromName, String toName) {
         Path from = paths.onDisk(fromName);
         Path to = paths.onDisk(toName);
         if (from == null || to == null || areApart(fromName, toName)) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
         if (!hasRoom(to)) {
-            return DiskCalls.error(disk);
+            return DiskAccess.error(disk);
         }
         disk.links(from, to);
         thread.afterwards(() -> {
             view.linked(to);
             touch(to.getParent());
         });
-        return Calls.BY_KERNEL;
+        return BY_KERNEL;
     }
 
-    private long delete(LinuxThread thread, String name, boolean isFolder) {
+    private Result delete(LinuxThread thread, String name, boolean isFolder) {
         Path path = paths.onDisk(name);
         if (path != null && canGo(path, isFolder)) {
             disk.deletes(path);
             thread.afterwards(() -> touch(path.getParent()));
         }
-        return Calls.BY_KERNEL;
+        return BY_KERNEL;
     }
 
     private static boolean canGo(Path path, boolean asFolder) {
@@ -221,15 +258,14 @@ final class NameCalls {
         };
     }
 
-    private long rename(LinuxThread thread, String fromName, String toName, int flags) {
+    private Result move(LinuxThread thread, String fromName, String toName, int flags) {
         if ((flags & ~(RENAME_NOREPLACE | RENAME_EXCHANGE)) != 0) {
-            program.lacks("RENAME_WHITEOUT");
-            return LinuxError.INVALID;
+            return thread.refuse("RENAME_WHITEOUT", EINVAL);
         }
         Path from = paths.onDisk(fromName);
         Path to = paths.onDisk(toName);
         if (from == null || to == null || areApart(fromName, toName) || to.startsWith(from)) {
-            return Calls.BY_KERNEL;
+            return BY_KERNEL;
         }
         if ((flags & RENAME_EXCHANGE) != 0) {
             return exchange(thread, from, to);
@@ -242,11 +278,11 @@ final class NameCalls {
                 touch(to.getParent());
             });
         }
-        return Calls.BY_KERNEL;
+        return BY_KERNEL;
     }
 
     /// Nothing is lost by it, so the disk can be told afterwards: not each real file system can do it.
-    private long exchange(LinuxThread thread, Path one, Path other) {
+    private Result exchange(LinuxThread thread, Path one, Path other) {
         if (FileView.kind(one) != FileView.Kind.MISSING) {
             FileView.Inode before = FileView.inode(one);
             thread.afterwards(() -> {
@@ -257,6 +293,6 @@ final class NameCalls {
                 }
             });
         }
-        return Calls.BY_KERNEL;
+        return BY_KERNEL;
     }
 }

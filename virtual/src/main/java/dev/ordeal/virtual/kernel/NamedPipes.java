@@ -1,12 +1,15 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.ENXIO;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_ACCMODE;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NONBLOCK;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDWR;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_WRONLY;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +38,7 @@ final class NamedPipes {
     /// Opens a pipe as soon as somebody has opened the other side.
     ///
     /// @param path where the supervisor finds it
-    long open(LinuxThread thread, Pipe pipe, String path, long flags) {
+    Result open(LinuxThread thread, Pipe pipe, String path, long flags) {
         waiting.entrySet().removeIf(each -> isOver(each.getKey(), each.getValue()));
         Opening opening = waiting.get(thread);
         PipeEnd end = opening == null ? null : opening.end;
@@ -43,7 +46,7 @@ final class NamedPipes {
         boolean nonblocking = (flags & O_NONBLOCK) != 0;
         if (end == null) {
             if (access == O_WRONLY && nonblocking && !pipe.hasReader()) {
-                return LinuxError.NO_DEVICE;
+                return ENXIO;
             }
             int real = Linux.open(path, O_RDWR | O_NONBLOCK);
             end = new PipeEnd(pipe, access != O_WRONLY, access != O_RDONLY, real);
@@ -51,8 +54,8 @@ final class NamedPipes {
         }
         if (end.isAlone() && !nonblocking) {
             waiting.put(thread, new Opening(end, thread.callsMade()));
-            end.wakes(thread);
-            return Calls.WAITS;
+            end.wakes(thread.waker);
+            return BLOCKED;
         }
         waiting.remove(thread);
         return thread.process.program.open(thread, end, (flags & O_CLOEXEC) != 0);

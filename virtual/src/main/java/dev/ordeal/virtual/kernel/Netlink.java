@@ -2,7 +2,11 @@ package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.util.List;
 
 /// A socket at which a program asks the kernel about its machine's interfaces, or waits for news of them. The kernel answers, for the
@@ -15,7 +19,7 @@ final class Netlink extends Description {
     }
 
     /// Lets the kernel make one, at the lowest free descriptor.
-    static long open(LinuxThread thread, boolean nonblocking, boolean closesOnExec) {
+    static Result open(LinuxThread thread, boolean nonblocking, boolean closesOnExec) {
         LinuxProcess process = thread.process;
         int descriptor = process.freeDescriptor(0);
         thread.afterwards(() -> {
@@ -26,7 +30,7 @@ final class Netlink extends Description {
                 process.descriptors.put(descriptor, made, closesOnExec);
             }
         });
-        return Calls.BY_KERNEL;
+        return BY_KERNEL;
     }
 
     @Override
@@ -40,23 +44,23 @@ final class Netlink extends Description {
     }
 
     /// What a call that receives is answered with.
-    long receives() {
-        return (ready() & POLLIN) != 0 ? Calls.BY_KERNEL : Calls.WAITS;
+    Result receives() {
+        return (ready() & POLLIN) != 0 ? BY_KERNEL : BLOCKED;
     }
 
     /// What a call that sends is answered with. The kernel has replied when it ends.
-    long sends() {
+    Result sends() {
         changed();
-        return Calls.BY_KERNEL;
+        return BY_KERNEL;
     }
 
     @Override
-    long read(Memory memory, List<Memory.Piece> to) {
+    Result read(Memory memory, List<Iovec> to) {
         return receives();
     }
 
     @Override
-    long write(Memory memory, List<Memory.Piece> from) {
+    Result write(Memory memory, List<Iovec> from) {
         return sends();
     }
 

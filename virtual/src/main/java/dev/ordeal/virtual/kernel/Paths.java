@@ -34,7 +34,7 @@ final class Paths {
     private final List<Path> visible;
     private final SortedMap<Path, Path> neighbours;
 
-    Paths(LinuxProgram.Folders folders) {
+    Paths(Program.Folders folders) {
         folder = folders.own();
         view = folders.view();
         machine = folders.machine();
@@ -189,5 +189,10 @@ final class Paths {
         String from = "/proc/" + process.id + ((int) at == AT_FDCWD ? "/cwd" : "/fd/" + (int) at);
         String folder = Linux.target(from);
         return name.isEmpty() ? folder : folder.equals("/") ? "/" + name : folder + "/" + name;
+    }
+
+    /// The same for the address of a name.
+    static String argument(LinuxThread thread, int dirfd, long pathname) {
+        return absolute(thread.process, dirfd, thread.memory().text(pathname));
     }
 }

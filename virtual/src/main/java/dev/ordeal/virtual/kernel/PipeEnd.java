@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EBADF;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPIPE;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDWR;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_WRONLY;
@@ -8,7 +10,11 @@ import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.util.Arrays;
 import java.util.List;
 
@@ -45,13 +51,12 @@ final class PipeEnd extends Description {
     }
 
     /// The end to read from, and the one to write to.
-    static PipeEnd[] pair(boolean nonblocking) {
+    static PipeEnd[] pair() {
         int[] real = Linux.pipe();
         Pipe pipe = new Pipe();
         PipeEnd reader = new PipeEnd(pipe, true, false, real[0]);
         PipeEnd writer = new PipeEnd(pipe, false, true, real[1]);
-        reader.nonblocking = nonblocking;
-        writer.nonblocking = nonblocking;
+
         return new PipeEnd[] {reader, writer};
     }
 
@@ -94,17 +99,17 @@ final class PipeEnd extends Description {
     }
 
     @Override
-    long read(Memory memory, List<Memory.Piece> to) {
+    Result read(Memory memory, List<Iovec> to) {
         if (!reads) {
-            return LinuxError.BAD_DESCRIPTOR;
+            return EBADF;
         }
         if (pipe.bytes.size() == 0) {
-            return !pipe.hasWriter() || Memory.size(to) == 0 ? 0 : Calls.WAITS;
+            return !pipe.hasWriter() || Memory.size(to) == 0 ? OK : BLOCKED;
         }
         byte[] taken = pipe.bytes.take(Memory.size(to));
         memory.scatter(to, taken);
         pipe.changed(this);
-        return taken.length;
+        return Result.of(taken.length);
     }
 
     @Override
@@ -113,9 +118,9 @@ final class PipeEnd extends Description {
     }
 
     @Override
-    long write(Memory memory, List<Memory.Piece> from) {
+    Result write(Memory memory, List<Iovec> from) {
         return writes && pipe.hasReader() && !hasRoom(Memory.size(from))
-                ? Calls.WAITS
+                ? BLOCKED
                 : writeBytes(memory.gather(from));
     }
 
@@ -125,20 +130,20 @@ final class PipeEnd extends Description {
     }
 
     @Override
-    long writeBytes(byte[] bytes) {
+    Result writeBytes(byte[] bytes) {
         if (!writes) {
-            return LinuxError.BAD_DESCRIPTOR;
+            return EBADF;
         }
         if (!pipe.hasReader()) {
-            return LinuxError.BROKEN_PIPE;
+            return EPIPE;
         }
         if (!hasRoom(bytes.length)) {
-            return Calls.WAITS;
+            return BLOCKED;
         }
         byte[] part = bytes.length <= room() ? bytes : Arrays.copyOf(bytes, room());
         pipe.bytes.add(part);
         pipe.changed(this);
-        return part.length;
+        return Result.of(part.length);
     }
 
     @Override

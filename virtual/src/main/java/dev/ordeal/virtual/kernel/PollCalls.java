@@ -1,12 +1,19 @@
 package dev.ordeal.virtual.kernel;
 
-import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Errno.EBADF;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Poll.EPOLL_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Poll.FD_SETSIZE;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLNVAL;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.Structs.Pollfd;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -14,39 +21,82 @@ import java.util.List;
 
 /// Waiting for several descriptors: `epoll`, `poll`, `select`.
 final class PollCalls {
+    private final Program program;
 
-    private final LinuxProgram program;
-
-    PollCalls(LinuxProgram program) {
+    PollCalls(Program program) {
         this.program = program;
     }
 
-    long answer(LinuxThread thread) {
-        long[] a = thread.arguments;
-        return switch (thread.call) {
-            case SystemCall.EPOLL_CREATE -> program.open(thread, new EventPoll(), false);
-            case SystemCall.EPOLL_CREATE1 ->
-                    program.open(thread, new EventPoll(), (a[0] & O_CLOEXEC) != 0);
-            case SystemCall.EPOLL_CTL ->
-                    thread.process.descriptors.get(a[0]) instanceof EventPoll poll
-                                    && thread.process.hasOpen((int) a[2])
-                            ? poll.control(
-                                    (int) a[1],
-                                    (int) a[2],
-                                    thread.process.descriptors.get(a[2]),
-                                    thread.memory(),
-                                    a[3])
-                            : LinuxError.BAD_DESCRIPTOR;
-            case SystemCall.EPOLL_WAIT, SystemCall.EPOLL_PWAIT -> events(thread, millis(a[3]));
-            case SystemCall.EPOLL_PWAIT2 -> events(thread, nanos(thread, a[3]));
-            case SystemCall.POLL -> poll(thread, millis(a[2]));
-            case SystemCall.PPOLL -> poll(thread, nanos(thread, a[2]));
-            default -> select(thread);
-        };
+    public Result epoll_create(LinuxThread thread) {
+        return epoll_create1(thread, 0);
     }
 
-    private static long millis(long time) {
-        return (int) time < 0 ? LinuxThread.NEVER : (int) time * 1_000_000L;
+    public Result epoll_create1(LinuxThread thread, int flags) {
+        return program.open(thread, new EventPoll(), (flags & EPOLL_CLOEXEC) != 0);
+    }
+
+    public Result epoll_ctl(LinuxThread thread, int epfd, int op, int fd, long event) {
+        Descriptors table = thread.process.descriptors;
+        return table.get(epfd) instanceof EventPoll epoll && thread.process.hasOpen(fd)
+                ? epoll.control(op, fd, table.get(fd), thread.memory(), event)
+                : EBADF;
+    }
+
+    public Result epoll_wait(
+            LinuxThread thread, int epfd, long events, int maxevents, int timeout) {
+        return awaitEvents(thread, epfd, events, maxevents, millis(timeout));
+    }
+
+    public Result epoll_pwait(
+            LinuxThread thread, int epfd, long events, int maxevents, int timeout, long sigmask) {
+        thread.sigmask = sigmask;
+        return epoll_wait(thread, epfd, events, maxevents, timeout);
+    }
+
+    public Result epoll_pwait2(
+            LinuxThread thread, int epfd, long events, int maxevents, long timeout, long sigmask) {
+        thread.sigmask = sigmask;
+        return awaitEvents(thread, epfd, events, maxevents, nanos(thread, timeout));
+    }
+
+    public Result poll(LinuxThread thread, long fds, int nfds, int timeout) {
+        return awaitPollfds(thread, fds, nfds, millis(timeout));
+    }
+
+    public Result ppoll(LinuxThread thread, long fds, int nfds, long timeout, long sigmask) {
+        thread.sigmask = sigmask;
+        thread.timeLeft = left -> thread.memory().putNanos(timeout, left);
+        return awaitPollfds(thread, fds, nfds, nanos(thread, timeout));
+    }
+
+    public Result select(
+            LinuxThread thread,
+            int nfds,
+            long readfds,
+            long writefds,
+            long exceptfds,
+            long timeout) {
+        thread.timeLeft = left -> thread.memory().putMicros(timeout, left);
+        long nanos = timeout == 0 ? LinuxThread.NEVER : thread.memory().micros(timeout);
+        return awaitFdSets(thread, nfds, new long[] {readfds, writefds, exceptfds}, nanos);
+    }
+
+    public Result pselect6(
+            LinuxThread thread,
+            int nfds,
+            long readfds,
+            long writefds,
+            long exceptfds,
+            long timeout,
+            long sigmaskAndSize) {
+        thread.sigmask = sigmaskAndSize == 0 ? 0 : thread.memory().i64(sigmaskAndSize);
+        thread.timeLeft = left -> thread.memory().putNanos(timeout, left);
+        return awaitFdSets(
+                thread, nfds, new long[] {readfds, writefds, exceptfds}, nanos(thread, timeout));
+    }
+
+    private static long millis(int time) {
+        return time < 0 ? LinuxThread.NEVER : time * 1_000_000L;
     }
 
     private static long nanos(LinuxThread thread, long at) {
@@ -54,39 +104,38 @@ final class PollCalls {
     }
 
     /// Nothing is ready: waits, unless the time is over.
-    private long nothing(LinuxThread thread, long time, List<Description> watched) {
+    private Result nothing(LinuxThread thread, long time, List<Description> watched) {
         if (time == 0 || thread.isLate()) {
-            return 0;
+            return OK;
         }
         if (time != LinuxThread.NEVER) {
             thread.waitsUntil(program.nanos() + time);
         }
-        watched.forEach(each -> each.wakes(thread));
-        return Calls.WAITS;
+        thread.honorsSaRestart = false;
+        watched.forEach(each -> each.wakes(thread.waker));
+        return BLOCKED;
     }
 
-    private long events(LinuxThread thread, long time) {
-        long[] a = thread.arguments;
-        if (!(thread.process.descriptors.get(a[0]) instanceof EventPoll poll)) {
-            return LinuxError.BAD_DESCRIPTOR;
+    private Result awaitEvents(
+            LinuxThread thread, int epfd, long events, int maxevents, long time) {
+        if (!(thread.process.descriptors.get(epfd) instanceof EventPoll poll)) {
+            return EBADF;
         }
-        if ((int) a[2] <= 0) {
-            return LinuxError.INVALID;
+        if (maxevents <= 0) {
+            return EINVAL;
         }
-        long count = poll.take(thread.memory(), a[1], (int) a[2]);
-        return count > 0 ? count : nothing(thread, time, List.of(poll));
+        long count = poll.take(thread.memory(), events, maxevents);
+        return count > 0 ? Result.of(count) : nothing(thread, time, List.of(poll));
     }
 
-    private long poll(LinuxThread thread, long time) {
-        long[] a = thread.arguments;
-        int count = (int) a[1];
-        byte[] bytes = thread.memory().bytes(a[0], 8 * count);
+    private Result awaitPollfds(LinuxThread thread, long fds, int count, long time) {
+        byte[] bytes = thread.memory().bytes(fds, Pollfd.SIZE * count);
         ByteBuffer list = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         List<Description> watched = new ArrayList<>();
         int ready = 0;
-        for (int at = 0; at < 8 * count; at += 8) {
+        for (int at = 0; at < Pollfd.SIZE * count; at += Pollfd.SIZE) {
             int descriptor = list.getInt(at);
-            int wanted = list.getShort(at + 4);
+            int wanted = list.getShort(at + Pollfd.EVENTS);
             int found = 0;
             Description in = thread.process.descriptors.get(descriptor);
             if (in != null) {
@@ -98,26 +147,25 @@ final class PollCalls {
                     found = POLLNVAL;
                 }
             }
-            list.putShort(at + 6, (short) found);
+            list.putShort(at + Pollfd.REVENTS, (short) found);
             ready += found == 0 ? 0 : 1;
         }
         if (ready > 0 || time == 0 || thread.isLate()) {
-            thread.memory().put(a[0], bytes);
-            TimeLeft.tell(thread);
-            return ready;
+            thread.memory().put(fds, bytes);
+            thread.writeTimeLeft();
+            return Result.of(ready);
         }
         return nothing(thread, time, watched);
     }
 
-    private long select(LinuxThread thread) {
-        long[] a = thread.arguments;
+    private Result awaitFdSets(LinuxThread thread, int nfds, long[] sets, long time) {
         Memory memory = thread.memory();
-        int count = Math.min((int) a[0], 1024);
+        int count = Math.min(nfds, FD_SETSIZE);
         int size = (count + 63) / 64 * 8;
         byte[][] wanted = new byte[3][];
         byte[][] found = new byte[3][size];
         for (int set = 0; set < 3; set++) {
-            wanted[set] = a[set + 1] == 0 ? new byte[size] : memory.bytes(a[set + 1], size);
+            wanted[set] = sets[set] == 0 ? new byte[size] : memory.bytes(sets[set], size);
         }
         List<Description> watched = new ArrayList<>();
         int ready = 0;
@@ -135,7 +183,7 @@ final class PollCalls {
                 state = in.ready();
                 watched.add(in);
             } else if (!thread.hasWaited() && !thread.process.hasOpen(descriptor)) {
-                return LinuxError.BAD_DESCRIPTOR;
+                return EBADF;
             }
             int readable = POLLIN | POLLHUP | POLLERR;
             if (toRead && (state & readable) != 0) {
@@ -147,18 +195,15 @@ final class PollCalls {
                 ready++;
             }
         }
-        long time = LinuxThread.NEVER;
-        if (a[4] != 0) {
-            time = thread.call == SystemCall.SELECT ? memory.micros(a[4]) : memory.nanos(a[4]);
-        }
+
         if (ready > 0 || time == 0 || thread.isLate()) {
             for (int set = 0; set < 3; set++) {
-                if (a[set + 1] != 0) {
-                    memory.put(a[set + 1], found[set]);
+                if (sets[set] != 0) {
+                    memory.put(sets[set], found[set]);
                 }
             }
-            TimeLeft.tell(thread);
-            return ready;
+            thread.writeTimeLeft();
+            return Result.of(ready);
         }
         return nothing(thread, time, watched);
     }

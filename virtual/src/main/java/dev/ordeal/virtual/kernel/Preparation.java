@@ -3,6 +3,8 @@ package dev.ordeal.virtual.kernel;
 import static dev.ordeal.virtual.kernel.abi.Auxv.AT_RANDOM;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
 
+import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashMap;
@@ -48,7 +50,11 @@ final class Preparation {
                 Linux.call(
                         SystemCall.PWRITE64, process.memoryFile(), CODE.address, bytes.length, at);
         if (written != bytes.length) {
-            throw new IllegalStateException("cannot prepare " + process + ": error " + -written);
+            throw new IllegalStateException(
+                    "cannot prepare "
+                            + process
+                            + ": a write to /proc/PID/mem returned "
+                            + Errno.ofRaw(written));
         }
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The processes and threads of a program.
 final class Processes {
-    private final LinuxProgram program;
+    private final Program program;
     private final List<LinuxProcess> alive = new ArrayList<>();
 
     /// Those that have ended, until their parents hear of it.
@@ -19,7 +19,7 @@ final class Processes {
     private final Map<Integer, LinuxThread> threads = new HashMap<>();
     private long spaces;
 
-    Processes(LinuxProgram program) {
+    Processes(Program program) {
         this.program = program;
     }
 

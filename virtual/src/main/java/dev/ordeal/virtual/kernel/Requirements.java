@@ -47,13 +47,15 @@ public final class Requirements {
 
     private static Optional<String> failure() {
         try {
-            Launcher launcher = Launcher.start(List.of("--", "/bin/sh"), Map.of());
+            Launcher launcher =
+                    Launcher.start(
+                            List.of("-f", SeccompFilter.ofTable(), "--", "/bin/sh"), Map.of());
             Filter.of(launcher).close();
             launcher.kill();
             String unused = launcher.awaitEnd();
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(explained(String.valueOf(e.getMessage())));
         }
     }
 

@@ -16,9 +16,9 @@ final class SharedClock {
 
     private static final Scratch CLOCK = SharedMemory.BYTES;
 
-    private final LinuxProgram program;
+    private final Program program;
 
-    SharedClock(LinuxProgram program) {
+    SharedClock(Program program) {
         this.program = program;
     }
 

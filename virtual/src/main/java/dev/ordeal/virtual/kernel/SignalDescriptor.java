@@ -1,7 +1,11 @@
 package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
 import java.util.List;
 
 /// The signals of a process, read from a descriptor (`signalfd`). The kernel has a real one behind it, which carries out the read.
@@ -27,8 +31,8 @@ final class SignalDescriptor extends Description {
     }
 
     @Override
-    long read(Memory memory, List<Memory.Piece> to) {
-        return ready() == 0 ? Calls.WAITS : Calls.BY_KERNEL;
+    Result read(Memory memory, List<Iovec> to) {
+        return ready() == 0 ? BLOCKED : BY_KERNEL;
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
 
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+
 /// For how long a thread has made no system call. The time counts in which it works, or waits in the real kernel. A busy machine, or one
 /// that sleeps, adds nothing: a node must not be killed for that.
 final class Silence {

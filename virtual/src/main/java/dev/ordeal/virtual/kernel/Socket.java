@@ -1,8 +1,13 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOPROTOOPT;
+import static dev.ordeal.virtual.kernel.abi.Errno.EOPNOTSUPP;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLRDHUP;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 import static dev.ordeal.virtual.kernel.abi.Sockets.AF_INET;
 import static dev.ordeal.virtual.kernel.abi.Sockets.AF_INET6;
 import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_IP;
@@ -13,6 +18,9 @@ import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_DONTWAIT;
 import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_STREAM;
 import static dev.ordeal.virtual.kernel.abi.Sockets.SOL_SOCKET;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.world.Host;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -21,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 /// What sockets of all kinds have in common.
 abstract class Socket extends Description {
 
-    final LinuxProgram program;
+    final Program program;
     final SocketOptions options = new SocketOptions();
     private final int family;
     private final int type;
     private int inode;
 
-    Socket(LinuxProgram program, int family, int type) {
+    Socket(Program program, int family, int type) {
         this.program = program;
         this.family = family;
         this.type = type;
@@ -42,7 +50,7 @@ abstract class Socket extends Description {
     /// Tells it from the other sockets of its machine, for whoever looks for the process that has a port.
     int inode() {
         if (inode == 0) {
-            inode = MachineState.of(program.host).newSocketInode();
+            inode = MachineSockets.of(program.host).newSocketInode();
         }
         return inode;
     }
@@ -55,10 +63,10 @@ abstract class Socket extends Description {
         return family;
     }
 
-    abstract long bind(LinuxThread thread, long name, int size);
+    abstract Result bind(LinuxThread thread, long name, int size);
 
-    long listen(int backlog) {
-        return LinuxError.NOT_SUPPORTED;
+    Result listen(int backlog) {
+        return EOPNOTSUPP;
     }
 
     /// Whether a call that finds no new connection fails, and does not wait.
@@ -71,16 +79,16 @@ abstract class Socket extends Description {
         return null;
     }
 
-    abstract long connect(LinuxThread thread, long name, int size);
+    abstract Result connect(LinuxThread thread, long name, int size);
 
     abstract byte[] localName();
 
     /// Null if it is not connected.
     abstract byte @Nullable [] remoteName();
 
-    /// The failure of something that nobody waited for, once; 0 if there is none.
-    int takeError() {
-        return 0;
+    /// The failure of something that nobody waited for, once; `OK` if there is none.
+    Result takeError() {
+        return OK;
     }
 
     boolean isListening() {
@@ -88,22 +96,22 @@ abstract class Socket extends Description {
     }
 
     /// Ends one direction or both. Whoever waits for the socket looks again.
-    abstract long shutdown(boolean input, boolean output);
+    abstract Result shutdown(boolean input, boolean output);
 
     /// Reads into the memory of a program, as [#read] does.
     ///
     /// @param flags of the call, such as `MSG_PEEK`
     /// @param envelope is filled with what came with the bytes
-    abstract long receive(Memory memory, List<Memory.Piece> to, int flags, Envelope envelope);
+    abstract Result receive(Memory memory, List<Iovec> to, int flags, Envelope envelope);
 
     @Override
-    final long read(Memory memory, List<Memory.Piece> to) {
+    final Result read(Memory memory, List<Iovec> to) {
         return receive(memory, to, 0, new Envelope());
     }
 
     /// What a socket for packets answers if it has none. After the end of its input, only a call that would wait hears of that end.
-    long noPacket(boolean inputShut, int flags) {
-        return inputShut && !nonblocking && (flags & MSG_DONTWAIT) == 0 ? 0 : Calls.WAITS;
+    Result noPacket(boolean inputShut, int flags) {
+        return inputShut && !nonblocking && (flags & MSG_DONTWAIT) == 0 ? OK : BLOCKED;
     }
 
     /// What a poll says of the directions that have ended.
@@ -116,31 +124,31 @@ abstract class Socket extends Description {
 
     // Options
 
-    long option(Memory memory, int level, int number, long to, long sizeAt) {
+    Result option(LinuxThread thread, int level, int number, long to, long sizeAt) {
         if (!hasLevel(level)) {
-            return LinuxError.NOT_SUPPORTED;
+            return EOPNOTSUPP;
         }
         SocketOption option = SocketOption.of(level, number);
         if (option == null || option.use == SocketOption.Use.REFUSED) {
-            lacks(option, level, number);
-            return LinuxError.NO_OPTION;
+            return thread.refuse(describe(option, level, number), ENOPROTOOPT);
         }
-        int room = memory.i32(sizeAt);
+        int room = thread.memory().i32(sizeAt);
         if (room < 0) {
-            return LinuxError.INVALID;
+            return EINVAL;
         }
         byte[] value = value(option);
         int size = Math.min(room, value.length);
-        memory.put(to, value, 0, size);
-        memory.putInt(sizeAt, size);
-        return 0;
+        thread.memory().put(to, value, 0, size);
+        thread.memory().putInt(sizeAt, size);
+        return OK;
     }
 
     /// What a program reads as the value of an option.
     byte[] value(SocketOption option) {
         return switch (option) {
             case SO_TYPE -> SocketOptions.ints(type);
-            case SO_ERROR -> SocketOptions.ints(takeError());
+            case SO_ERROR ->
+                    SocketOptions.ints(takeError() instanceof Errno errno ? errno.number : 0);
             case SO_ACCEPTCONN -> SocketOptions.ints(isListening() ? 1 : 0);
             case SO_PROTOCOL -> SocketOptions.ints(protocol());
             case SO_DOMAIN -> SocketOptions.ints(family);
@@ -165,36 +173,35 @@ abstract class Socket extends Description {
                 || (level == IPPROTO_IPV6 && family == AF_INET6);
     }
 
-    long setOption(Memory memory, int level, int number, long from, int size) {
+    Result setOption(LinuxThread thread, int level, int number, long from, int size) {
         if (!hasLevel(level)) {
-            return SocketName.isInternet(family) ? LinuxError.NO_OPTION : LinuxError.NOT_SUPPORTED;
+            return SocketName.isInternet(family) ? ENOPROTOOPT : EOPNOTSUPP;
         }
         SocketOption option = SocketOption.of(level, number);
         if (option == null) {
-            lacks(null, level, number);
-            return 0;
+            thread.logIgnored(describe(null, level, number));
+            return OK;
         }
         if (option.use == SocketOption.Use.REFUSED) {
-            lacks(option, level, number);
-            return LinuxError.NO_OPTION;
+            return thread.refuse(describe(option, level, number), ENOPROTOOPT);
         }
         if (size < option.leastSize() || size > 4096) {
-            return LinuxError.INVALID;
+            return EINVAL;
         }
         if (option.use == SocketOption.Use.READ) {
-            return LinuxError.NO_OPTION;
+            return ENOPROTOOPT;
         }
         byte[] before = options.get(option);
-        options.set(option, memory.bytes(from, size));
+        options.set(option, thread.memory().bytes(from, size));
         if (!isValid(option)) {
             options.set(option, before);
-            return LinuxError.INVALID;
+            return EINVAL;
         }
         if (option.use == SocketOption.Use.IGNORED && options.number(option) != option.usual) {
-            lacks(option, level, number);
+            thread.logIgnored(option.name());
         }
         follows(option);
-        return 0;
+        return OK;
     }
 
     private boolean isValid(SocketOption option) {
@@ -209,27 +216,21 @@ abstract class Socket extends Description {
         };
     }
 
-    private void lacks(@Nullable SocketOption known, int level, int number) {
-        program.lacks("socket option " + (known == null ? number + " of level " + level : known));
+    private static String describe(@Nullable SocketOption option, int level, int number) {
+        return option == null ? "option " + number + " of level " + level : option.name();
     }
 
     /// An option has been set.
     void follows(SocketOption option) {}
 
-    /// How long a call waits at most, in nanoseconds; 0: as long as it takes.
-    long patience(int call) {
-        return options.nanos(
-                switch (call) {
-                    case SystemCall.SENDTO,
-                            SystemCall.SENDMSG,
-                            SystemCall.SENDMMSG,
-                            SystemCall.SENDFILE,
-                            SystemCall.WRITE,
-                            SystemCall.WRITEV,
-                            SystemCall.CONNECT ->
-                            SocketOption.SO_SNDTIMEO;
-                    default -> SocketOption.SO_RCVTIMEO;
-                });
+    @Override
+    long readTimeoutNanos() {
+        return options.nanos(SocketOption.SO_RCVTIMEO);
+    }
+
+    @Override
+    long writeTimeoutNanos() {
+        return options.nanos(SocketOption.SO_SNDTIMEO);
     }
 
     // Addresses of the internet

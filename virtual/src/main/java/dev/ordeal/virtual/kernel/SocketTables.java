@@ -10,8 +10,10 @@ import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_LISTEN;
 
 import dev.ordeal.virtual.kernel.abi.Structs.SockaddrIn;
 import dev.ordeal.virtual.kernel.abi.Structs.SockaddrIn6;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,12 +38,19 @@ final class SocketTables {
         int user = reader.users().seen((int) Linux.call(SystemCall.GETUID, 0, 0, 0));
         StringBuilder text = new StringBuilder(head(family));
         int rows = 0;
-        for (Socket each : MachineState.of(reader.program.host).openSockets()) {
+        for (Socket each : openSockets(reader.program.machine)) {
             if (each.type() == type && each.family() == family && isListed(each)) {
                 text.append(row(rows++, each, user));
             }
         }
         return text.toString();
+    }
+
+    private static List<Socket> openSockets(MachineState machine) {
+        return machine.openDescriptions()
+                .filter(Socket.class::isInstance)
+                .map(Socket.class::cast)
+                .toList();
     }
 
     private static String head(int family) {

@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_SINGLESTEP;
 
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

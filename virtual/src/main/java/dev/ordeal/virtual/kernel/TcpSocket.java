@@ -1,10 +1,21 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EAFNOSUPPORT;
+import static dev.ordeal.virtual.kernel.abi.Errno.EALREADY;
+import static dev.ordeal.virtual.kernel.abi.Errno.ECONNRESET;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINPROGRESS;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Errno.EISCONN;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENETUNREACH;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOTCONN;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPIPE;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLHUP;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLRDHUP;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_PEEK;
 import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_STREAM;
 import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_CLOSE;
@@ -14,6 +25,9 @@ import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_FIN_WAIT2;
 import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_LISTEN;
 import static dev.ordeal.virtual.kernel.abi.Sockets.TCP_SYN_SENT;
 
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.TcpInfo;
 import dev.ordeal.virtual.world.Binding;
 import dev.ordeal.virtual.world.Endpoint;
@@ -28,7 +42,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A TCP socket, on the simulated network.
-final class TcpSocket extends Socket {
+final class TcpSocket extends Socket implements Batchable {
     private static final int MOST_AT_ONCE = 256 << 10;
 
     private @Nullable InetSocketAddress bound;
@@ -47,7 +61,7 @@ final class TcpSocket extends Socket {
     /// Whether reading waits no more. What arrives can still be read.
     private boolean inputShut;
 
-    TcpSocket(LinuxProgram program, int family) {
+    TcpSocket(Program program, int family) {
         super(program, family, SOCK_STREAM);
     }
 
@@ -78,21 +92,21 @@ final class TcpSocket extends Socket {
     // Listening
 
     @Override
-    long bind(LinuxThread thread, long name, int size) {
+    Result bind(LinuxThread thread, long name, int size) {
         if (SocketName.family(thread.memory(), name) != family()) {
-            return LinuxError.NO_FAMILY;
+            return EAFNOSUPPORT;
         }
         InetSocketAddress at = SocketName.internet(thread.memory(), name);
         if (hasPort() || !speaks(anywhere(), at)) {
-            return LinuxError.INVALID;
+            return EINVAL;
         }
-        List<TcpSocket> others = MachineState.of(program.host).boundSockets;
+        List<TcpSocket> others = MachineSockets.of(program.host).boundSockets;
         Predicate<Binding> isHeld =
                 wanted -> others.stream().anyMatch(each -> each.keepsOut(this, wanted));
         try {
             bound = net().free(program, binding(at), isHeld).at();
             others.add(this);
-            return 0;
+            return OK;
         } catch (IOException e) {
             return LinuxError.of(e);
         }
@@ -121,18 +135,18 @@ final class TcpSocket extends Socket {
     }
 
     @Override
-    long listen(int backlog) {
+    Result listen(int backlog) {
         if (connection != null) {
-            return LinuxError.INVALID;
+            return EINVAL;
         }
         if (listener != null) {
-            return 0;
+            return OK;
         }
         try {
             listener = net().listen(program, binding(bound == null ? anywhere() : bound), backlog);
             bound = listener.local;
             listener.waiters.add(this::changed);
-            return 0;
+            return OK;
         } catch (IOException e) {
             return LinuxError.of(e);
         }
@@ -152,21 +166,21 @@ final class TcpSocket extends Socket {
     // Connecting
 
     @Override
-    long connect(LinuxThread thread, long name, int size) {
+    Result connect(LinuxThread thread, long name, int size) {
         boolean begins = connection == null;
         if (listener != null) {
-            return LinuxError.CONNECTED;
+            return EISCONN;
         }
         if (begins && thread.hasWaited()) {
-            return LinuxError.RESET; // Another thread has ended the attempt.
+            return ECONNRESET; // Another thread has ended the attempt.
         }
         if (begins) {
             if (SocketName.family(thread.memory(), name) != family()) {
-                return LinuxError.NO_FAMILY;
+                return EAFNOSUPPORT;
             }
             InetSocketAddress to = SocketName.internet(thread.memory(), name);
             if (!speaks(bound == null ? anywhere() : bound, to)) {
-                return LinuxError.UNREACHABLE;
+                return ENETUNREACH;
             }
             toldOfAnswer = false;
             failed = false;
@@ -176,47 +190,47 @@ final class TcpSocket extends Socket {
                 return LinuxError.of(e);
             }
         } else if (toldOfAnswer && !thread.hasWaited()) {
-            return LinuxError.CONNECTED;
+            return EISCONN;
         }
         if (connection != null && connection.isAnswered()) {
-            return -takeRefusal();
+            return takeRefusal();
         }
         if (nonblocking) {
-            return begins ? LinuxError.IN_PROGRESS : LinuxError.ALREADY;
+            return begins ? EINPROGRESS : EALREADY;
         }
         if (thread.isLate()) {
-            return LinuxError.IN_PROGRESS;
+            return EINPROGRESS;
         }
-        if (patience(thread.call) > 0) {
-            thread.waitsUntil(program.nanos() + patience(thread.call));
+        if (writeTimeoutNanos() > 0) {
+            thread.waitsUntil(program.nanos() + writeTimeoutNanos());
         }
-        wakes(thread);
-        return Calls.WAITS;
+        wakes(thread.waker);
+        return BLOCKED;
     }
 
     @Override
-    int takeError() {
+    Result takeError() {
         if (connection == null || !connection.isBroken() || toldOfBreak) {
             return takeRefusal();
         }
         toldOfBreak = true;
-        long error = LinuxError.of(connection.failure());
-        boolean followsEnd = error == LinuxError.RESET && connection.hasEnded();
-        return (int) -(followsEnd ? LinuxError.BROKEN_PIPE : error);
+        Errno error = LinuxError.of(connection.failure());
+        boolean followsEnd = error == ECONNRESET && connection.hasEnded();
+        return followsEnd ? EPIPE : error;
     }
 
-    private int takeRefusal() {
+    private Result takeRefusal() {
         if (connection == null || !connection.isAnswered() || toldOfAnswer) {
-            return 0;
+            return OK;
         }
         toldOfAnswer = true;
         try {
             connection.check();
-            return 0;
+            return OK;
         } catch (IOException e) {
             connection = null;
             failed = true;
-            return (int) -LinuxError.of(e);
+            return LinuxError.of(e);
         }
     }
 
@@ -256,12 +270,12 @@ final class TcpSocket extends Socket {
     }
 
     @Override
-    int available() {
+    public int available() {
         return connection == null ? 0 : connection.available();
     }
 
     @Override
-    int room() {
+    public int room() {
         return connection == null ? 0 : connection.room();
     }
 
@@ -270,108 +284,108 @@ final class TcpSocket extends Socket {
     }
 
     @Override
-    long receive(Memory memory, List<Memory.Piece> to, int flags, Envelope envelope) {
+    Result receive(Memory memory, List<Iovec> to, int flags, Envelope envelope) {
         if (connection == null) {
-            return failed ? 0 : LinuxError.NOT_CONNECTED;
+            return failed ? OK : ENOTCONN;
         }
         if (connection.isRefused()) {
-            return -takeRefusal();
+            return takeRefusal();
         }
         if (!connection.isAnswered()) {
-            return Calls.WAITS;
+            return BLOCKED;
         }
         int size = Math.min(Memory.size(to), connection.available());
         if (size == 0) {
             if (Memory.size(to) > 0 && connection.isBroken()) {
-                return connection.hasEnded() ? 0 : -takeError();
+                return connection.hasEnded() ? OK : takeError();
             }
-            return Memory.size(to) == 0 || inputShut || connection.canRead() ? 0 : Calls.WAITS;
+            return Memory.size(to) == 0 || inputShut || connection.canRead() ? OK : BLOCKED;
         }
         if ((flags & MSG_PEEK) != 0) {
             memory.scatter(to, connection.peek(size));
-            return size;
+            return Result.of(size);
         }
         ByteBuffer bytes = ByteBuffer.allocate(size);
         try {
             int count = connection.read(bytes);
             memory.scatter(to, bytes.array());
-            return count;
-        } catch (IOException e) {
-            return LinuxError.of(e);
-        }
-    }
-
-    /// Whether a read gives what has arrived, a write takes what has room, and neither does anything else.
-    boolean isPlain() {
-        return nonblocking && !inputShut && connection != null && connection.isEstablished();
-    }
-
-    /// What has arrived, which stays there.
-    byte[] unread() {
-        return connection == null ? new byte[0] : connection.peek(connection.available());
-    }
-
-    /// Reads bytes that the program has already.
-    long skip(int size) {
-        try {
-            return connection == null ? 0 : connection.read(ByteBuffer.allocate(size));
+            return Result.of(count);
         } catch (IOException e) {
             return LinuxError.of(e);
         }
     }
 
     @Override
-    long write(Memory memory, List<Memory.Piece> from) {
+    public boolean isPlain() {
+        return nonblocking && !inputShut && connection != null && connection.isEstablished();
+    }
+
+    @Override
+    public byte[] unread() {
+        return connection == null ? new byte[0] : connection.peek(connection.available());
+    }
+
+    @Override
+    public Result skip(int size) {
+        try {
+            return connection == null ? OK : Result.of(connection.read(ByteBuffer.allocate(size)));
+        } catch (IOException e) {
+            return LinuxError.of(e);
+        }
+    }
+
+    @Override
+    Result write(Memory memory, List<Iovec> from) {
         if (connection != null && isOpen() && !connection.canWrite()) {
-            return Calls.WAITS;
+            return BLOCKED;
         }
         int size = Memory.size(from);
         if (size <= MOST_AT_ONCE) {
             return writeBytes(memory.gather(from));
         }
-        Memory.Piece first = from.getFirst();
+        Iovec first = from.getFirst();
         return writeBytes(memory.bytes(first.address(), Math.min(first.size(), MOST_AT_ONCE)));
     }
 
     @Override
-    long writeBytes(byte[] bytes) {
+    public Result writeBytes(byte[] bytes) {
         if (connection == null) {
-            return LinuxError.BROKEN_PIPE;
+            return EPIPE;
         }
         if (!connection.isAnswered()) {
-            return Calls.WAITS;
+            return BLOCKED;
         }
         if (connection.isRefused()) {
-            return -takeRefusal();
+            return takeRefusal();
         }
         if (connection.isBroken() && !toldOfBreak) {
-            return -takeError();
+            return takeError();
         }
         try {
             int written = connection.write(ByteBuffer.wrap(bytes));
-            return written == 0 && bytes.length > 0 ? Calls.WAITS : written;
+            return written == 0 && bytes.length > 0 ? BLOCKED : Result.of(written);
         } catch (IOException e) {
             return LinuxError.of(e);
         }
     }
 
     @Override
-    long shutdown(boolean input, boolean output) {
+    Result shutdown(boolean input, boolean output) {
         if (listener != null) {
             if (input) {
                 net().unlisten(listener);
                 listener = null;
             }
-            return 0;
+            return OK;
         }
         if (connection == null || connection.isRefused() || connection.isBroken()) {
-            return LinuxError.NOT_CONNECTED;
+            return ENOTCONN;
         }
         if (!connection.isAnswered()) {
             connection.close(true);
             connection = null;
             failed = true;
-            return 0;
+            return OK;
         }
         if (input) {
             inputShut = true;
@@ -380,7 +394,7 @@ final class TcpSocket extends Socket {
         if (output) {
             connection.shutOutput();
         }
-        return 0;
+        return OK;
     }
 
     @Override
@@ -426,7 +440,7 @@ final class TcpSocket extends Socket {
 
     @Override
     void close() {
-        MachineState.of(program.host).boundSockets.remove(this);
+        MachineSockets.of(program.host).boundSockets.remove(this);
         if (listener != null) {
             net().unlisten(listener);
         }

@@ -12,6 +12,8 @@ import static dev.ordeal.virtual.kernel.abi.Signal.SIGTRAP;
 import static dev.ordeal.virtual.kernel.abi.Wait.WNOHANG;
 import static dev.ordeal.virtual.kernel.abi.Wait.__WALL;
 
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+
 /// Holds a thread for a moment where no system call does: a new thread until its maker has gone on, and a new program until it has been
 /// prepared. Only the supervisor's thread that took hold of a thread can let it go, so each hold ends within one step.
 final class Tracer {

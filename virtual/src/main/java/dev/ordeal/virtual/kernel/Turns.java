@@ -1,9 +1,15 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EFAULT;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+import java.util.function.BooleanSupplier;
+
 /// Lets one thread of a program run at a time, for some system calls.
 final class Turns {
-    /// An answer for the kernel to let a write fail without a signal.
-    static final long BROKEN_PIPE_WITHOUT_SIGNAL = Long.MIN_VALUE + 2;
 
     /// The time that a call takes, also in `batch.c`.
     private static final long CALL_NANOS = 400;
@@ -14,18 +20,16 @@ final class Turns {
     /// How often it is looked how much memory the program takes.
     private static final int CALLS_BETWEEN_LOOKS = 5_000;
 
-    private final LinuxProgram program;
+    private final Program program;
     private final Handover handover;
     private final Lives lives;
-    private final Calls calls;
     private long answered;
     private boolean yields;
 
-    Turns(LinuxProgram program, Handover handover, Lives lives, Futexes futexes) {
+    Turns(Program program, Handover handover, Lives lives) {
         this.program = program;
         this.handover = handover;
         this.lives = lives;
-        calls = new Calls(program, futexes, program.files);
     }
 
     /// The thread that runs lets others go on after this call.
@@ -52,20 +56,20 @@ final class Turns {
             if (++answered % CALLS_BETWEEN_LOOKS == 0) {
                 program.checksMemory();
             }
-            long answer;
+            Result answer;
             try {
-                answer = calls.answer(thread);
+                answer = answer(thread);
             } catch (Memory.Gone e) {
                 lives.ended(thread.process);
                 return;
             }
-            if (answer == Calls.WAITS) {
+            if (answer == BLOCKED) {
                 thread.waits();
                 return;
             }
-            program.notes(thread.call, answer);
+            program.notes(thread.call.number, answer.raw());
             Batch batch = thread.process.batch;
-            if (batch != null && answer != Calls.BY_KERNEL && !yields && !thread.isHeld) {
+            if (batch != null && answer != BY_KERNEL && !yields && !thread.isHeld) {
                 batch.open(thread, turn);
             }
             boolean hasCalled = goesOn(thread, answer);
@@ -90,50 +94,17 @@ final class Turns {
     /// Gives a thread its answer, and waits for its next call.
     ///
     /// @return false if it makes none
-    private boolean goesOn(LinuxThread thread, long answer) {
-        int call = thread.call;
-        if (answer == Calls.BY_KERNEL) {
-            switch (call) {
-                case SystemCall.CLONE, SystemCall.FORK, SystemCall.VFORK -> {
-                    return lives.forks(thread);
-                }
-                case SystemCall.EXECVE, SystemCall.EXECVEAT -> {
-                    return lives.executes(thread);
-                }
-                case SystemCall.EXIT_GROUP -> {
-                    lives.exitsProcess(thread);
-                    return false;
-                }
-                case SystemCall.EXIT -> {
-                    lives.exits(thread);
-                    return false;
-                }
-                default -> {}
-            }
-        }
-        if (answer == LinuxError.BROKEN_PIPE) {
-            program.signals.brokenPipe(thread);
-        }
-        handover.answer(
-                thread, answer == BROKEN_PIPE_WITHOUT_SIGNAL ? LinuxError.BROKEN_PIPE : answer);
-        boolean hasCalled = handover.awaitCall(thread);
-        if (answer == Calls.BY_KERNEL && !thread.isOver()) {
-            thread.carriedOut();
-            carriedOut(thread.process, call);
-        }
-        if (answer == Calls.BY_KERNEL && SignalCalls.isSending(call)) {
-            program.signals.sentBy(thread.process);
-        }
-        return hasCalled;
+    private boolean goesOn(LinuxThread thread, Result answer) {
+        BooleanSupplier resumption = thread.resumption;
+        return resumption == null ? handover.resume(thread, answer) : resumption.getAsBoolean();
     }
 
-    /// The kernel has carried out a call that others notice.
-    private void carriedOut(LinuxProcess process, int call) {
-        program.files.carriedOut();
-        switch (call) {
-            case SystemCall.MMAP -> Preparation.stopCounters(process);
-            case SystemCall.UNSHARE, SystemCall.SETNS -> process.entersNamespace();
-            default -> {}
+    private Result answer(LinuxThread thread) {
+        try {
+            Result result = program.dispatch(thread);
+            return result == BLOCKED ? Interruption.of(thread) : result;
+        } catch (Memory.BadAddress e) {
+            return EFAULT;
         }
     }
 }

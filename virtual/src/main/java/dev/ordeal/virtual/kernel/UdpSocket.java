@@ -1,18 +1,30 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EAFNOSUPPORT;
+import static dev.ordeal.virtual.kernel.abi.Errno.ECONNREFUSED;
+import static dev.ordeal.virtual.kernel.abi.Errno.EDESTADDRREQ;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Errno.EMSGSIZE;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENETUNREACH;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOTCONN;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.EPIPE_WITHOUT_SIGNAL;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
 import static dev.ordeal.virtual.kernel.abi.Sockets.AF_INET;
 import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_IP;
 import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_IPV6;
-import static dev.ordeal.virtual.kernel.abi.Sockets.IPPROTO_UDP;
 import static dev.ordeal.virtual.kernel.abi.Sockets.IPV6_HOPLIMIT;
 import static dev.ordeal.virtual.kernel.abi.Sockets.IPV6_PKTINFO;
 import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_PEEK;
 import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_DGRAM;
 
 import dev.ordeal.virtual.kernel.Envelope.Note;
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.Result.Value;
 import dev.ordeal.virtual.world.Binding;
 import dev.ordeal.virtual.world.Datagrams;
 import dev.ordeal.virtual.world.Host;
@@ -34,7 +46,7 @@ final class UdpSocket extends Socket {
     private boolean inputShut;
     private boolean outputShut;
 
-    UdpSocket(LinuxProgram program, int family) {
+    UdpSocket(Program program, int family) {
         super(program, family, SOCK_DGRAM);
         host = program.host;
         packets = program.network().datagrams(program);
@@ -42,20 +54,20 @@ final class UdpSocket extends Socket {
     }
 
     @Override
-    long bind(LinuxThread thread, long name, int size) {
+    Result bind(LinuxThread thread, long name, int size) {
         if (SocketName.family(thread.memory(), name) != family()) {
-            return LinuxError.NO_FAMILY;
+            return EAFNOSUPPORT;
         }
         InetSocketAddress at = SocketName.internet(thread.memory(), name);
-        return hasPort() || !speaks(anywhere(), at) ? LinuxError.INVALID : bind(at);
+        return hasPort() || !speaks(anywhere(), at) ? EINVAL : bind(at);
     }
 
-    private long bind(InetSocketAddress at) {
+    private Result bind(InetSocketAddress at) {
         boolean shared =
                 options.isOn(SocketOption.SO_REUSEADDR) || options.isOn(SocketOption.SO_REUSEPORT);
         try {
             packets.bind(new Binding(at, shared, isOnlyIpv6()));
-            return 0;
+            return OK;
         } catch (IOException e) {
             return LinuxError.of(e);
         }
@@ -69,22 +81,22 @@ final class UdpSocket extends Socket {
     /// Gives it a port if it has none.
     ///
     /// @return an error if it cannot send there
-    private long preparesFor(InetSocketAddress to) {
+    private Result preparesFor(InetSocketAddress to) {
         if (!speaks(hasPort() ? packets.local() : anywhere(), to)) {
-            return family() == AF_INET ? LinuxError.NO_FAMILY : LinuxError.UNREACHABLE;
+            return family() == AF_INET ? EAFNOSUPPORT : ENETUNREACH;
         }
-        return hasPort() ? 0 : bind(anywhere());
+        return hasPort() ? OK : bind(anywhere());
     }
 
     @Override
-    long connect(LinuxThread thread, long name, int size) {
+    Result connect(LinuxThread thread, long name, int size) {
         if (SocketName.family(thread.memory(), name) == 0) {
             packets.connect(null);
-            return 0;
+            return OK;
         }
         InetSocketAddress to = SocketName.internet(thread.memory(), name);
-        long prepared = preparesFor(to);
-        if (prepared == 0) {
+        Result prepared = preparesFor(to);
+        if (prepared instanceof Value) {
             packets.connect(to);
         }
         return prepared;
@@ -117,19 +129,19 @@ final class UdpSocket extends Socket {
     }
 
     @Override
-    int takeError() {
+    Result takeError() {
         boolean refused = packets.isRefused();
         packets.forgetRefusal();
-        return refused ? (int) -LinuxError.REFUSED : 0;
+        return refused ? ECONNREFUSED : OK;
     }
 
     /// Linux ends the directions even of a socket that is not connected, and programs wake their readers so.
     @Override
-    long shutdown(boolean input, boolean output) {
+    Result shutdown(boolean input, boolean output) {
         inputShut |= input;
         outputShut |= output;
         changed();
-        return packets.peer() == null ? LinuxError.NOT_CONNECTED : 0;
+        return packets.peer() == null ? ENOTCONN : OK;
     }
 
     @Override
@@ -141,10 +153,10 @@ final class UdpSocket extends Socket {
     // Receiving
 
     @Override
-    long receive(Memory memory, List<Memory.Piece> to, int flags, Envelope envelope) {
+    Result receive(Memory memory, List<Iovec> to, int flags, Envelope envelope) {
         Datagrams.Packet packet = packets.peek();
         if (packet == null) {
-            return packets.isRefused() ? -takeError() : noPacket(inputShut, flags);
+            return packets.isRefused() ? takeError() : noPacket(inputShut, flags);
         }
         memory.scatter(to, packet.bytes());
         if ((flags & MSG_PEEK) == 0) {
@@ -153,7 +165,7 @@ final class UdpSocket extends Socket {
         envelope.sender = SocketName.of(family(), packet.from());
         envelope.packetSize = packet.bytes().length;
         describe(packet, envelope.notes);
-        return Math.min(packet.bytes().length, Memory.size(to));
+        return Result.of(Math.min(packet.bytes().length, Memory.size(to)));
     }
 
     /// Adds what the program's options ask for, in the order of Linux.
@@ -211,42 +223,40 @@ final class UdpSocket extends Socket {
     // Sending
 
     @Override
-    long write(Memory memory, List<Memory.Piece> from) {
+    Result write(Memory memory, List<Iovec> from) {
         return writeBytes(memory.gather(from));
     }
 
     @Override
-    long writeBytes(byte[] bytes) {
+    Result writeBytes(byte[] bytes) {
         return send(bytes, null, List.of());
     }
 
     /// @param named null: to its peer
     /// @param notes can choose the address from which it is sent
-    long send(byte[] bytes, @Nullable InetSocketAddress named, List<Note> notes) {
+    Result send(byte[] bytes, @Nullable InetSocketAddress named, List<Note> notes) {
         InetSocketAddress to = named == null ? packets.peer() : named;
         if (to == null) {
-            return LinuxError.NO_DESTINATION;
+            return EDESTADDRREQ;
         }
         if (outputShut) {
-            return Turns.BROKEN_PIPE_WITHOUT_SIGNAL;
+            return EPIPE_WITHOUT_SIGNAL;
         }
-        long prepared = preparesFor(to);
-        if (prepared < 0) {
+        Result prepared = preparesFor(to);
+        if (prepared instanceof Errno) {
             return prepared;
         }
         InetAddress source = source(notes);
         boolean isChosen = !source.isAnyLocalAddress();
         if (!host.has(source)
                 || (isChosen && Host.isIpv6(source) != Host.isIpv6(to.getAddress()))) {
-            return Host.isIpv6(source) ? LinuxError.INVALID : LinuxError.UNREACHABLE;
+            return Host.isIpv6(source) ? EINVAL : ENETUNREACH;
         }
         try {
             packets.send(bytes, source, to);
-            return bytes.length;
+            return Result.of(bytes.length);
         } catch (IOException e) {
-            return String.valueOf(e.getMessage()).contains("long")
-                    ? LinuxError.TOO_LONG
-                    : LinuxError.REFUSED;
+            return String.valueOf(e.getMessage()).contains("long") ? EMSGSIZE : ECONNREFUSED;
         }
     }
 
@@ -257,8 +267,6 @@ final class UdpSocket extends Socket {
                 chosen = address(each.data(), 4, 4);
             } else if (each.is(IPPROTO_IPV6, IPV6_PKTINFO)) {
                 chosen = address(each.data(), 0, 16);
-            } else if (each.level() == IPPROTO_UDP) {
-                program.lacks("socket option " + SocketOption.UDP_SEGMENT);
             }
         }
         return chosen.isAnyLocalAddress() ? packets.local().getAddress() : chosen;

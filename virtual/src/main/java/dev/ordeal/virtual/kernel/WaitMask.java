@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import org.jspecify.annotations.Nullable;
 
 /// The signals that a thread blocks during one call only, as `ppoll` and its relatives allow. The kernel cannot carry out such a call,
@@ -12,16 +13,13 @@ record WaitMask(long address, int call, long first, long second) {
 
     /// That of a thread's call; null if it has none.
     static @Nullable WaitMask of(LinuxThread thread) {
-        long[] a = thread.arguments;
-        long address =
-                switch (thread.call) {
-                    case SystemCall.RT_SIGSUSPEND -> a[0];
-                    case SystemCall.PPOLL -> a[3];
-                    case SystemCall.EPOLL_PWAIT, SystemCall.EPOLL_PWAIT2 -> a[4];
-                    case SystemCall.PSELECT6 -> a[5] == 0 ? 0 : thread.memory().i64(a[5]);
-                    default -> 0;
-                };
-        return address == 0 ? null : new WaitMask(address, thread.call, a[0], a[1]);
+        return thread.sigmask == 0
+                ? null
+                : new WaitMask(
+                        thread.sigmask,
+                        thread.call.number,
+                        thread.arguments[0],
+                        thread.arguments[1]);
     }
 
     /// After its answer, the thread calls `sigsuspend` with this mask.
@@ -29,7 +27,7 @@ record WaitMask(long address, int call, long first, long second) {
         thread.suspendedBy = this;
         thread.holdAfterAnswer(() -> {
             Registers.set(thread.id, Registers.NEXT_INSTRUCTION, thread.returnsTo - CALL_BYTES);
-            Registers.set(thread.id, Registers.ANSWER, SystemCall.RT_SIGSUSPEND);
+            Registers.set(thread.id, Registers.ANSWER, SystemCall.RT_SIGSUSPEND.number);
             Registers.set(thread.id, Registers.FIRST_ARGUMENT, address);
             Registers.set(thread.id, Registers.SECOND_ARGUMENT, Long.BYTES);
         });

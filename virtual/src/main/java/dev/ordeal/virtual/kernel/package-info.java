@@ -1,5 +1,5 @@
-/// The door for any program: its system calls are answered here, in virtual time. [LinuxProgram] starts one, [LinuxThread] is one thread
-/// of it in the world's scheduler, and [Calls] leads each call to the class that answers it.
+/// The door for any Linux program: its system calls are answered in virtual time. [LinuxProgram] starts one. Start reading at
+/// [SystemCallTable], which names the handler of each call.
 @NullMarked
 package dev.ordeal.virtual.kernel;
 

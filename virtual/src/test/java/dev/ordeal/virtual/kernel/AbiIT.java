@@ -1,8 +1,11 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTSYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Structs;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -62,6 +65,29 @@ final class AbiIT {
                         .map(option ->
                                 same(option.name().replace("IPV6_MCAST", "MCAST"), option.number))
                         .toList());
+    }
+
+    @Test
+    void errors() throws Exception {
+        compile(
+                Stream.of(Errno.values())
+                        .filter(errno -> errno.number < ERESTARTSYS.number)
+                        .map(errno -> same(errno.name(), errno.number))
+                        .toList());
+    }
+
+    /// The headers of Linux 5.19 end with `set_mempolicy_home_node`.
+    @Test
+    void systemCalls() throws Exception {
+        List<String> assertions = new ArrayList<>();
+        for (SystemCall call : SystemCall.values()) {
+            boolean mayLack =
+                    !call.exists() || call.number > SystemCall.SET_MEMPOLICY_HOME_NODE.number;
+            String assertion = same("__NR_" + call, call.number);
+            assertions.add(
+                    mayLack ? "#ifdef __NR_%s\n%s\n#endif".formatted(call, assertion) : assertion);
+        }
+        compile(assertions);
     }
 
     private static List<Field> numbers(Class<?> type) {

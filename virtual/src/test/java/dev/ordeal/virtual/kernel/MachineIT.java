@@ -79,7 +79,9 @@ final class MachineIT {
     @Test
     void aNewTerminalIsRefusedAndNamed() throws IOException, InterruptedException {
         assertThat(run("cat /dev/ptmx 2> /dev/null || echo refused", 1))
-                .containsExactly("ordeal: virtual time has no terminals", "refused");
+                .containsExactly(
+                        "ordeal: unsupported system call openat (terminals): returned EPERM",
+                        "refused");
     }
 
     @Test
@@ -105,8 +107,9 @@ final class MachineIT {
 
             assertThat(machines.printed)
                     .containsExactly(
-                            "ordeal: virtual time has no pipes and devices of the real machine, such as "
-                                    + pipe,
+                            "ordeal: unsupported system call openat (pipes and devices of the real machine, such as "
+                                    + pipe
+                                    + "): returned EPERM",
                             "not written",
                             "not read");
             bothEnds.write('-');
@@ -141,7 +144,7 @@ final class MachineIT {
                 .containsExactly(
                         "ordeal: the program wants to write /proc/sys/kernel/hostname, which it cannot: it has its folder, and /tmp for itself",
                         "one",
-                        "ordeal: virtual time has no remount: the file systems are those of the real machine",
+                        "ordeal: unsupported system call mount (MS_REMOUNT): returned EPERM",
                         "-1");
     }
 

@@ -94,9 +94,9 @@ final class PowerIT {
 
         assertThat(machines.printed)
                 .containsExactly(
-                        "ordeal: virtual time has no RENAME_WHITEOUT",
-                        "ordeal: virtual time has no O_TMPFILE for files that get a name later",
-                        "ordeal: virtual time has no file with this name: names must be UTF-8, and beyond ASCII Ordeal needs a locale such as LC_ALL=C.UTF-8");
+                        "ordeal: unsupported system call renameat2 (RENAME_WHITEOUT): returned EINVAL",
+                        "ordeal: unsupported system call openat (O_TMPFILE for files that get a name later): returned EOPNOTSUPP",
+                        "ordeal: unsupported system call openat (file names must be UTF-8, and beyond ASCII Ordeal needs a locale such as LC_ALL=C.UTF-8): returned EILSEQ");
     }
 
     @Test

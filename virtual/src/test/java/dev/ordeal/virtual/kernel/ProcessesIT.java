@@ -4,6 +4,7 @@ import static dev.ordeal.virtual.kernel.abi.Signal.SIGCHLD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,9 +63,9 @@ final class ProcessesIT {
 
         assertThat(run(shell(script)))
                 .containsExactly(
-                        "ordeal: virtual time has no signals that stop a process: signal 19 was refused",
+                        "ordeal: unsupported system call kill (signal 19 would stop a process): returned EPERM",
                         "refused",
-                        "ordeal: virtual time has no signals that stop a process: signal 20 was refused",
+                        "ordeal: unsupported system call kill (signal 20 would stop a process): returned EPERM",
                         "refused",
                         "handled",
                         "exit code 0");

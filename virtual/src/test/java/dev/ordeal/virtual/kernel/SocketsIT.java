@@ -183,11 +183,11 @@ final class SocketsIT {
 
         assertThat(machines.printed)
                 .containsExactly(
-                        "ordeal: virtual time has no socket option SO_RCVLOWAT",
-                        "ordeal: virtual time has no socket option 14 of level 6",
-                        "ordeal: virtual time has no socket option SO_ZEROCOPY",
+                        "ordeal: unsupported system call setsockopt (SO_RCVLOWAT): ignored",
+                        "ordeal: unsupported system call setsockopt (option 14 of level 6): ignored",
+                        "ordeal: unsupported system call setsockopt (SO_ZEROCOPY): returned ENOPROTOOPT",
                         "[Errno 92] Protocol not available",
-                        "ordeal: virtual time has no sockets of protocol 132",
+                        "ordeal: unsupported system call socket (protocol 132): returned EPROTONOSUPPORT",
                         "[Errno 93] Protocol not supported");
     }
 }

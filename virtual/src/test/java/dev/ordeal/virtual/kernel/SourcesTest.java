@@ -23,11 +23,4 @@ final class SourcesTest {
                     assertThat(HexFormat.of().formatHex(digest)).as(parts[1]).isEqualTo(parts[0]);
                 });
     }
-
-    @Test
-    void callsHaveNames() {
-        assertThat(SystemCall.name(SystemCall.STATX)).isEqualTo("statx");
-        assertThat(SystemCall.name(SystemCall.CLOSE_RANGE)).isEqualTo("close_range");
-        assertThat(SystemCall.name(9999)).isEqualTo("system call 9999");
-    }
 }

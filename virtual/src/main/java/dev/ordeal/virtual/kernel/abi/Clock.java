@@ -10,6 +10,8 @@ public final class Clock {
     public static final int CLOCK_REALTIME_ALARM = 8;
     public static final int CLOCK_TAI = 11;
 
+    public static final int ITIMER_REAL = 0;
+
     public static final int TIMER_ABSTIME = 1;
 
     private Clock() {}

@@ -8,9 +8,15 @@ public final class Fcntl {
     public static final int AT_EMPTY_PATH = 0x1000;
     public static final int AT_FDCWD = -100;
 
+    public static final int CLOSE_RANGE_CLOEXEC = 4;
+
+    public static final int EFD_SEMAPHORE = 1;
+
     public static final int FALLOC_FL_KEEP_SIZE = 0x1;
     public static final int FALLOC_FL_PUNCH_HOLE = 0x2;
     public static final int FALLOC_FL_ZERO_RANGE = 0x10;
+
+    public static final int FD_CLOEXEC = 1;
 
     public static final int F_DUPFD = 0;
     public static final int F_WRLCK = 1;

@@ -18,7 +18,20 @@ public final class Futex {
     public static final int FUTEX_TID_MASK = 0x3fffffff;
     public static final int FUTEX_OWNER_DIED = 0x40000000;
     public static final int FUTEX_WAITERS = 0x80000000;
+    public static final int FUTEX_CMD_MASK = -385;
     public static final int FUTEX_BITSET_MATCH_ANY = -1;
+
+    public static final int FUTEX_OP_SET = 0;
+    public static final int FUTEX_OP_ADD = 1;
+    public static final int FUTEX_OP_OR = 2;
+    public static final int FUTEX_OP_ANDN = 3;
+    public static final int FUTEX_OP_OPARG_SHIFT = 8;
+
+    public static final int FUTEX_OP_CMP_EQ = 0;
+    public static final int FUTEX_OP_CMP_NE = 1;
+    public static final int FUTEX_OP_CMP_LT = 2;
+    public static final int FUTEX_OP_CMP_LE = 3;
+    public static final int FUTEX_OP_CMP_GT = 4;
 
     private Futex() {}
 }

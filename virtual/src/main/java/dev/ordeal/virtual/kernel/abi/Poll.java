@@ -14,6 +14,9 @@ public final class Poll {
 
     public static final int EPOLL_CTL_ADD = 1;
     public static final int EPOLL_CTL_DEL = 2;
+    public static final int EPOLL_CLOEXEC = 0x80000;
+
+    public static final int FD_SETSIZE = 1024;
 
     private Poll() {}
 }

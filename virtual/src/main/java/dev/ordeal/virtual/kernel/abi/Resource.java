@@ -4,5 +4,8 @@ package dev.ordeal.virtual.kernel.abi;
 public final class Resource {
     public static final int RLIMIT_NOFILE = 7;
 
+    public static final int RUSAGE_THREAD = 1;
+    public static final int RUSAGE_CHILDREN = -1;
+
     private Resource() {}
 }

@@ -15,6 +15,9 @@ public final class Signal {
     public static final int SIGURG = 23;
     public static final int SIGWINCH = 28;
 
+    public static final int SIGEV_NONE = 1;
+    public static final int SIGEV_THREAD_ID = 4;
+
     public static final int SIG_IGN = 1;
 
     public static final int SI_TIMER = -2;

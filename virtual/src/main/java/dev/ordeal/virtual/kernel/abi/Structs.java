@@ -43,6 +43,23 @@ public final class Structs {
         private Statx() {}
     }
 
+    /// `struct statfs`
+    public static final class Statfs {
+        public static final int F_TYPE = 0;
+        public static final int F_BSIZE = 8;
+        public static final int F_BLOCKS = 16;
+        public static final int F_BFREE = 24;
+        public static final int F_BAVAIL = 32;
+        public static final int F_FILES = 40;
+        public static final int F_FFREE = 48;
+        public static final int F_FSID = 56;
+        public static final int F_NAMELEN = 64;
+        public static final int F_FRSIZE = 72;
+        public static final int SIZE = 120;
+
+        private Statfs() {}
+    }
+
     /// `struct dirent64`
     public static final class Dirent64 {
         public static final int D_RECLEN = 16;
@@ -76,8 +93,17 @@ public final class Structs {
     /// `struct timespec`
     public static final class Timespec {
         public static final int TV_NSEC = 8;
+        public static final int SIZE = 16;
 
         private Timespec() {}
+    }
+
+    /// `struct timeval`
+    public static final class Timeval {
+        public static final int TV_USEC = 8;
+        public static final int SIZE = 16;
+
+        private Timeval() {}
     }
 
     /// `struct itimerspec`
@@ -85,6 +111,52 @@ public final class Structs {
         public static final int IT_VALUE = 16;
 
         private Itimerspec() {}
+    }
+
+    /// `struct itimerval`
+    public static final class Itimerval {
+        public static final int IT_INTERVAL = 0;
+        public static final int IT_VALUE = 16;
+
+        private Itimerval() {}
+    }
+
+    /// `struct utimbuf`
+    public static final class Utimbuf {
+        public static final int MODTIME = 8;
+
+        private Utimbuf() {}
+    }
+
+    /// `struct rusage`
+    public static final class Rusage {
+        public static final int RU_UTIME = 0;
+        public static final int SIZE = 144;
+
+        private Rusage() {}
+    }
+
+    /// `struct sysinfo`
+    public static final class Sysinfo {
+        public static final int UPTIME = 0;
+        public static final int TOTALRAM = 32;
+        public static final int FREERAM = 40;
+        public static final int PROCS = 80;
+        public static final int MEM_UNIT = 104;
+        public static final int SIZE = 112;
+
+        private Sysinfo() {}
+    }
+
+    /// `struct sigevent`
+    public static final class Sigevent {
+        public static final int SIGEV_VALUE = 0;
+        public static final int SIGEV_SIGNO = 8;
+        public static final int SIGEV_NOTIFY = 12;
+        public static final int SIGEV_NOTIFY_THREAD_ID = 16;
+        public static final int SIZE = 64;
+
+        private Sigevent() {}
     }
 
     /// `siginfo_t`
@@ -112,6 +184,7 @@ public final class Structs {
     /// `struct mmsghdr`
     public static final class Mmsghdr {
         public static final int MSG_LEN = 56;
+        public static final int SIZE = 64;
 
         private Mmsghdr() {}
     }
@@ -168,6 +241,15 @@ public final class Structs {
         private TcpInfo() {}
     }
 
+    /// `struct pollfd`
+    public static final class Pollfd {
+        public static final int EVENTS = 4;
+        public static final int REVENTS = 6;
+        public static final int SIZE = 8;
+
+        private Pollfd() {}
+    }
+
     /// `struct epoll_event`
     public static final class EpollEvent {
         public static final int EVENTS = 0;
@@ -189,6 +271,7 @@ public final class Structs {
     /// `struct seccomp_data`
     public static final class SeccompData {
         public static final int NR = 0;
+        public static final int ARCH = 4;
         public static final int INSTRUCTION_POINTER = 8;
         public static final int ARGS = 16;
 

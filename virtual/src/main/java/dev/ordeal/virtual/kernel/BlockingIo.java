@@ -1,0 +1,69 @@
+package dev.ordeal.virtual.kernel;
+
+import static dev.ordeal.virtual.kernel.abi.Errno.EAGAIN;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.Result.Value;
+import java.util.List;
+
+/// Reads and writes that wait until a [Description] is ready, unless it or the call is nonblocking.
+final class BlockingIo {
+    private static final int MOST_AT_ONCE = 1 << 20;
+
+    private BlockingIo() {}
+
+    /// What of a large piece is copied in one step.
+    static List<Iovec> part(List<Iovec> pieces) {
+        return pieces.size() == 1 && pieces.getFirst().size() > MOST_AT_ONCE
+                ? List.of(new Iovec(pieces.getFirst().address(), MOST_AT_ONCE))
+                : pieces;
+    }
+
+    static Result read(LinuxThread thread, Description from, List<Iovec> to) {
+        Result result = from.read(thread.memory(), to);
+        return result == BLOCKED ? awaitReadable(thread, from, false) : result;
+    }
+
+    /// Writes all of it, in several steps if there is no room: a program that waits expects no less.
+    static Result write(LinuxThread thread, Description to, List<Iovec> from, boolean doesNotWait) {
+        int size = Memory.size(from);
+        while (true) {
+            if (thread.transferred > 0 && to.hasFailed()) {
+                return Result.of(thread.transferred); // The next call hears why.
+            }
+            Result result =
+                    to.write(thread.memory(), part(Memory.behind(from, thread.transferred)));
+            if (result == BLOCKED) {
+                result = awaitWritable(thread, to, doesNotWait);
+            }
+            if (!(result instanceof Value(long written))) {
+                return result == BLOCKED ? BLOCKED : thread.transferredOr(result);
+            }
+            thread.transferred += (int) written;
+            if (thread.transferred >= size || to.nonblocking || doesNotWait) {
+                return Result.of(thread.transferred);
+            }
+        }
+    }
+
+    static Result awaitReadable(LinuxThread thread, Description from, boolean doesNotWait) {
+        return doesNotWait ? EAGAIN : await(thread, from, from.readTimeoutNanos());
+    }
+
+    static Result awaitWritable(LinuxThread thread, Description to, boolean doesNotWait) {
+        return doesNotWait ? EAGAIN : await(thread, to, to.writeTimeoutNanos());
+    }
+
+    private static Result await(LinuxThread thread, Description description, long timeoutNanos) {
+        if (description.nonblocking || thread.isLate()) {
+            return EAGAIN;
+        }
+        if (timeoutNanos > 0) {
+            thread.waitsUntil(thread.process.program.nanos() + timeoutNanos);
+        }
+        description.wakes(thread.waker);
+        return BLOCKED;
+    }
+}

@@ -1,0 +1,99 @@
+package dev.ordeal.virtual.kernel;
+
+import static dev.ordeal.virtual.kernel.abi.Errno.EILSEQ;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+
+import dev.ordeal.virtual.kernel.Row.Cost;
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+import java.nio.file.InvalidPathException;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+
+/// Does with the system calls of one program what the [SystemCallTable] says.
+final class Dispatcher {
+    private static final Map<SystemCall, Row.Treatment> TREATMENTS =
+            new EnumMap<>(SystemCall.class);
+
+    static {
+        for (SystemCall call : SystemCall.values()) {
+            TREATMENTS.put(call, SystemCallTable.row(call).treatment());
+        }
+    }
+
+    private final Program program;
+    private final Object[] handlers;
+
+    Dispatcher(Program program) {
+        this.program = program;
+        DiskAccess disk = new DiskAccess(program);
+        NameCalls names = new NameCalls(program);
+        handlers =
+                new Object[] {
+                    program.futexes,
+                    new IoCalls(program, disk),
+                    new PollCalls(program),
+                    new ClockCalls(program),
+                    new MessageCalls(program),
+                    new SocketCalls(program),
+                    new DescriptorCalls(program),
+                    new OpenCalls(program, names),
+                    names,
+                    new StatCalls(program),
+                    new SyncCalls(program, disk),
+                    new SizeCalls(program, disk),
+                    new UtimeCalls(program),
+                    new MemoryCalls(program, disk),
+                    new CopyCalls(disk),
+                    new TimerCalls(program),
+                    new SignalCalls(program),
+                    new ProcessCalls(program),
+                    new MachineCalls(program)
+                };
+    }
+
+    static Row.Treatment treatment(SystemCall call) {
+        return Objects.requireNonNull(TREATMENTS.get(call));
+    }
+
+    static boolean isStep(SystemCall call) {
+        return !(treatment(call) instanceof Row.Simulated simulated
+                && simulated.cost() == Cost.NO_STEP);
+    }
+
+    Result dispatch(LinuxThread thread) {
+        Row.Treatment treatment = treatment(thread.call);
+        if (treatment instanceof Row.Simulated simulated) {
+            return simulate(thread, simulated);
+        }
+        if (treatment instanceof Row.Refused refused) {
+            return refused.isLogged() ? thread.refuse("", refused.errno()) : refused.errno();
+        }
+        return BY_KERNEL;
+    }
+
+    private Result simulate(LinuxThread thread, Row.Simulated row) {
+        try {
+            Result result =
+                    Handler.of(thread.call, row.handlers()).call(instance(row.handlers()), thread);
+            if (row.cost() == Cost.DISK) {
+                program.passes(DiskAccess.NANOS);
+            }
+            return result;
+        } catch (InvalidPathException e) {
+            return thread.refuse(
+                    "file names must be UTF-8, and beyond ASCII Ordeal needs a locale such as LC_ALL=C.UTF-8",
+                    EILSEQ);
+        }
+    }
+
+    private Object instance(Class<?> type) {
+        for (Object each : handlers) {
+            if (each.getClass() == type) {
+                return each;
+            }
+        }
+        throw new IllegalStateException("the dispatcher has no " + type);
+    }
+}

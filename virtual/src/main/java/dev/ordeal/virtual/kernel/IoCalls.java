@@ -1,0 +1,85 @@
+package dev.ordeal.virtual.kernel;
+
+import static dev.ordeal.virtual.kernel.abi.Errno.ESPIPE;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+
+import dev.ordeal.virtual.kernel.Memory.Iovec;
+import dev.ordeal.virtual.kernel.abi.Result;
+import java.util.List;
+
+/// Reading and writing. The kernel does it for files, after the disk has heard of a write.
+final class IoCalls {
+
+    private final Program program;
+    private final DiskAccess access;
+
+    IoCalls(Program program, DiskAccess access) {
+        this.program = program;
+        this.access = access;
+    }
+
+    public Result read(LinuxThread thread, int fd, long buf, long count) {
+        Description description = thread.process.descriptors.get(fd);
+        return description == null
+                ? BY_KERNEL
+                : BlockingIo.read(thread, description, BlockingIo.part(Iovec.single(buf, count)));
+    }
+
+    public Result readv(LinuxThread thread, int fd, long iov, int iovcnt) {
+        Description description = thread.process.descriptors.get(fd);
+        return description == null
+                ? BY_KERNEL
+                : BlockingIo.read(thread, description, thread.memory().pieces(iov, iovcnt));
+    }
+
+    public Result preadv(LinuxThread thread, int fd) {
+        return thread.process.descriptors.get(fd) == null ? BY_KERNEL : ESPIPE;
+    }
+
+    public Result preadv2(LinuxThread thread, int fd) {
+        return preadv(thread, fd);
+    }
+
+    public Result write(LinuxThread thread, int fd, long buf, long count) {
+        return writeAtPosition(thread, fd, Iovec.single(buf, count));
+    }
+
+    public Result writev(LinuxThread thread, int fd, long iov, int iovcnt) {
+        return writeAtPosition(thread, fd, thread.memory().pieces(iov, iovcnt));
+    }
+
+    public Result pwrite64(LinuxThread thread, int fd, long buf, long count, long offset) {
+        return writeFile(thread, fd, Iovec.single(buf, count), offset, 0);
+    }
+
+    public Result pwritev(LinuxThread thread, int fd, long iov, int iovcnt, long offset) {
+        return pwritev2(thread, fd, iov, iovcnt, offset, 0, 0);
+    }
+
+    public Result pwritev2(
+            LinuxThread thread,
+            int fd,
+            long iov,
+            int iovcnt,
+            long offset,
+            long offsetHigh,
+            int flags) {
+        return writeFile(thread, fd, thread.memory().pieces(iov, iovcnt), offset, flags);
+    }
+
+    private Result writeAtPosition(LinuxThread thread, int fd, List<Iovec> from) {
+        Description description = thread.process.descriptors.get(fd);
+        return description == null
+                ? writeFile(thread, fd, from, -1, 0)
+                : BlockingIo.write(thread, description, from, false);
+    }
+
+    private Result writeFile(LinuxThread thread, int fd, List<Iovec> from, long offset, int flags) {
+        if (thread.process.descriptors.get(fd) != null) {
+            return ESPIPE;
+        }
+        Result result = access.beforeWrite(thread, fd, offset, Memory.size(from), flags);
+        program.passes(DiskAccess.NANOS);
+        return result;
+    }
+}

@@ -1,0 +1,100 @@
+package dev.ordeal.virtual.kernel;
+
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOENT;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CREAT;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_TRUNC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_WRONLY;
+
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.Structs.OpenHow;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// Opening files. Some paths mean what is simulated; the kernel opens the others, after [NameCalls] has told the disk.
+final class OpenCalls {
+
+    private final Program program;
+    private final NameCalls names;
+    private final DescriptorFiles descriptorFiles;
+
+    OpenCalls(Program program, NameCalls names) {
+        this.program = program;
+        this.names = names;
+        descriptorFiles = new DescriptorFiles(MachineFiles.of(program.host).view);
+    }
+
+    public Result open(LinuxThread thread, long pathname, int flags) {
+        return openat(thread, AT_FDCWD, pathname, flags);
+    }
+
+    public Result creat(LinuxThread thread, long pathname) {
+        return open(thread, pathname, O_CREAT | O_WRONLY | O_TRUNC);
+    }
+
+    public Result openat2(LinuxThread thread, int dirfd, long pathname, long how) {
+        return openat(thread, dirfd, pathname, thread.memory().i32(how + OpenHow.FLAGS));
+    }
+
+    public Result openat(LinuxThread thread, int dirfd, long pathname, int flags) {
+        String name = thread.memory().text(pathname);
+        boolean closes = (flags & O_CLOEXEC) != 0;
+        String path = Paths.absolute(thread.process, dirfd, name);
+        if (KernelFiles.isKernels(path) && path.contains("/.")) {
+            path = Paths.resolved(thread.process, path, true);
+        }
+        if (path.equals("/dev/urandom") || path.equals("/dev/random")) {
+            return program.open(thread, new Chance(program.random), closes);
+        }
+        UnaryOperator<byte[]> device = program.equipment.devices().get(path);
+        if (device != null) {
+            return program.open(thread, new Device(device), closes);
+        }
+        byte[] provided = program.equipment.files().get(path);
+        if (provided != null) {
+            return openInMemory(thread, provided, closes);
+        }
+        int again =
+                switch (name) {
+                    case "/dev/stdin" -> 0;
+                    case "/dev/stdout" -> 1;
+                    case "/dev/stderr" -> 2;
+                    default -> descriptor(name);
+                };
+        Description open = again < 0 ? null : thread.process.descriptors.get(again);
+        if (open != null) {
+            open.share();
+            return program.open(thread, open, closes);
+        }
+        if (KernelFiles.isAbsent(path)) {
+            return ENOENT;
+        }
+        String text = KernelFiles.text(thread.process, path);
+        if (text == null) {
+            text = descriptorFiles.information(thread.process, path);
+        }
+        return text == null
+                ? names.open(thread, path, flags)
+                : openInMemory(thread, text.getBytes(StandardCharsets.ISO_8859_1), closes);
+    }
+
+    private Result openInMemory(LinuxThread thread, byte[] bytes, boolean closesOnExec) {
+        int file = Linux.inMemory(bytes);
+        try {
+            return program.openFile(thread, file, closesOnExec);
+        } finally {
+            Linux.close(file);
+        }
+    }
+
+    private static int descriptor(String name) {
+        for (String folder : List.of("/dev/fd/", "/proc/self/fd/")) {
+            if (name.startsWith(folder) && name.substring(folder.length()).matches("\\d{1,6}")) {
+                return Integer.parseInt(name.substring(folder.length()));
+            }
+        }
+        return -1;
+    }
+}

@@ -1,0 +1,351 @@
+package dev.ordeal.virtual.kernel;
+
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME_ALARM;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME_COARSE;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_TAI;
+import static dev.ordeal.virtual.kernel.abi.Errno.EMFILE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NONBLOCK;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
+
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.world.Equipment;
+import dev.ordeal.virtual.world.Network;
+import dev.ordeal.virtual.world.Node;
+import dev.ordeal.virtual.world.Timers;
+import dev.ordeal.virtual.world.World;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// A program with all processes that it starts, as the handlers of its system calls see it.
+@SuppressWarnings("this-escape") // Its parts only keep the reference.
+public abstract class Program extends Node {
+    /// What is to be started.
+    ///
+    /// @param directory where it starts, as the program sees it
+    public record Start(
+            List<String> command,
+            Map<String, String> environment,
+            Path directory,
+            Folders folders,
+            Equipment equipment) {}
+
+    /// What the program finds on its machine. The rest of the real file system is there, too, and read-only.
+    ///
+    /// @param own where it may write
+    /// @param view where the program finds that folder: the same path in each run
+    /// @param machine a folder for what its machine keeps beside that, such as `/tmp`
+    /// @param visible what it needs of folders that the machine has its own of, such as its program below `/tmp`
+    /// @param neighbours the folders of other nodes, by where it finds them; it can only read them
+    public record Folders(
+            Path own,
+            Path view,
+            Path machine,
+            List<Path> visible,
+            SortedMap<Path, Path> neighbours) {}
+
+    /// Who takes what a program prints, line by line.
+    public record Printed(Consumer<String> output, Consumer<String> errors) {}
+
+    /// What each machine has.
+    static final long MEMORY_BYTES = 4L << 30;
+
+    private final World world;
+    private final Printed printed;
+    private final Set<String> said = new HashSet<>();
+    private final Input input = new Input();
+    private final Console output;
+    private final Console errors;
+    final Equipment equipment;
+    final SharedClock sharedClock = new SharedClock(this);
+    final Signals signals;
+    final Paths paths;
+    final Locks locks;
+    final MachineState machine;
+    final Futexes futexes = new Futexes();
+    final Handover handover;
+    private final Launcher launched;
+    private final Filter filter;
+    private final Processes processes = new Processes(this);
+    private final Lives lives;
+    private final Turns turns;
+    private boolean over;
+
+    /// Starts the launcher, and waits for its first call.
+    ///
+    /// @param seccompFilter as the launcher takes it
+    protected Program(World world, String name, Start start, Printed printed, String seccompFilter)
+            throws IOException {
+        super(world.net.host(name), world.newRandom());
+        this.world = world;
+        this.printed = printed;
+        output = new Console(printed.output);
+        errors = new Console(printed.errors);
+        equipment = start.equipment;
+        signals = new Signals(this);
+        paths = new Paths(start.folders);
+        machine = MachineState.of(host);
+        locks = Locks.of(world.net);
+        disk.keepsInMemory(paths.inMemory());
+        launched =
+                Launcher.start(arguments(start, seccompFilter), new TreeMap<>(start.environment));
+        filter = Filter.of(launched);
+        handover = new Handover(this, filter);
+        lives = new Lives(this, filter, handover, futexes);
+        turns = new Turns(this, handover, lives);
+    }
+
+    /// Gives the first process its standard streams, and its first turn.
+    protected final void begin() {
+        Descriptors descriptors = new Descriptors();
+        descriptors.put(0, input, false);
+        descriptors.put(1, output, false);
+        descriptors.put(2, errors, false);
+        lives.begins(descriptors);
+        machine.begins(this);
+    }
+
+    /// Decides about the call that a thread has made.
+    protected abstract Result dispatch(LinuxThread thread);
+
+    /// Whether a call takes a turn and virtual time. The others are answered at once.
+    protected abstract boolean isStep(SystemCall call);
+
+    private List<String> arguments(Start start, String seccompFilter) {
+        byte[] address = host.address.getAddress();
+        long number = 0;
+        for (byte each : address) {
+            number = (number << 8) | (each & 0xff);
+        }
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(
+                                "-h",
+                                name,
+                                "-a",
+                                Long.toString(number),
+                                "-p",
+                                Integer.toString(100 + random.nextInt(30_000))));
+        arguments.addAll(List.of("-f", seccompFilter));
+        arguments.addAll(paths.binds());
+        arguments.addAll(List.of("-d", start.directory.toString(), "--"));
+        arguments.addAll(start.command);
+        return arguments;
+    }
+
+    /// Ends a program that takes more than its machine has, as Linux does it.
+    void checksMemory() {
+        long bytes = 0;
+        for (LinuxProcess each : processes.alive()) {
+            bytes += each.residentBytes();
+        }
+        if (bytes > MEMORY_BYTES) {
+            says("the program took more than 4 GiB of memory, and was killed");
+            for (LinuxProcess each : processes.alive()) {
+                long unused = Linux.call(SystemCall.KILL, each.id, SIGKILL, 0);
+            }
+        }
+    }
+
+    // The world
+
+    int socket() {
+        return filter.socket();
+    }
+
+    Network network() {
+        return world.net;
+    }
+
+    long nanos() {
+        return world.nanos();
+    }
+
+    int newNumber() {
+        return world.scheduler.newNumber();
+    }
+
+    long syncNanos() {
+        return world.syncNanos();
+    }
+
+    void passes(long nanos) {
+        world.scheduler.works(nanos);
+    }
+
+    void after(long nanos, Runnable task) {
+        Timers.Timer unused = world.after(this, Math.max(0, nanos), task);
+    }
+
+    void ready(LinuxThread thread) {
+        world.scheduler.ready(thread);
+    }
+
+    void begins(LinuxThread thread) {
+        world.scheduler.begins(thread);
+    }
+
+    void ends(LinuxThread thread) {
+        world.scheduler.ends(thread);
+    }
+
+    /// Notes a call in the trace of the run.
+    void notes(int call, long answer) {
+        world.mix(31L * call + answer);
+    }
+
+    /// What one of Linux' clocks shows.
+    long time(int clock) {
+        return switch (clock) {
+            case CLOCK_REALTIME, CLOCK_REALTIME_COARSE, CLOCK_REALTIME_ALARM, CLOCK_TAI ->
+                    this.clock.wallNanos();
+            default -> this.clock.monotonicNanos();
+        };
+    }
+
+    /// When one of Linux' clocks will show a time.
+    long worldTime(int clock, long time) {
+        return nanos() + time - time(clock);
+    }
+
+    void cannotWrite(String path) {
+        says(
+                "the program wants to write "
+                        + path
+                        + ", which it cannot: it has its folder, and /tmp for itself");
+    }
+
+    /// Says something about the program in its log, once.
+    void says(String line) {
+        if (said.add(line)) {
+            printed.errors.accept("ordeal: " + line);
+        }
+    }
+
+    // Processes
+
+    Processes processes() {
+        return processes;
+    }
+
+    Lives lives() {
+        return lives;
+    }
+
+    Turns turns() {
+        return turns;
+    }
+
+    /// Its last process has ended.
+    void over() {
+        if (over) {
+            return;
+        }
+        over = true;
+        machine.ends(this);
+        output.ends();
+        errors.ends();
+        String unused = launched.awaitEnd();
+        filter.close();
+        if (!isDead()) {
+            world.crash(this);
+        }
+    }
+
+    /// The node is killed, with everything in it.
+    @Override
+    protected void crashed() {
+        if (!over) {
+            List<LinuxProcess> killed = processes.alive();
+            for (LinuxProcess each : killed) {
+                long unused = Linux.call(SystemCall.KILL, each.id, SIGKILL, 0);
+            }
+            for (LinuxProcess each : killed) {
+                each.awaitEnd();
+                processes.ended(each);
+            }
+            over();
+        }
+    }
+
+    /// Writes to the standard input of the program.
+    public void write(byte[] bytes) {
+        input.add(bytes);
+    }
+
+    /// The program reads the end of its standard input.
+    public void endInput() {
+        input.end();
+    }
+
+    /// Whether all its processes have ended.
+    public boolean isOver() {
+        return over;
+    }
+
+    /// As a shell says it: 128 and the number of the signal, if one ended the program.
+    public int exitCode() {
+        return launched.exitCode();
+    }
+
+    // Descriptors
+
+    /// Gives a process the lowest free descriptor for something new.
+    ///
+    /// @param flags may have `O_NONBLOCK` and `O_CLOEXEC`; `SOCK_NONBLOCK`, `EFD_CLOEXEC` and their like have the same values
+    Result openNew(LinuxThread thread, Description description, int flags) {
+        description.nonblocking = (flags & O_NONBLOCK) != 0;
+        return open(thread, description, (flags & O_CLOEXEC) != 0);
+    }
+
+    /// Opens both ends of something new, and writes their descriptors to an address.
+    Result openPair(LinuxThread thread, Description[] ends, int flags, long to) {
+        if (!thread.process.hasRoomFor(2)) {
+            ends[0].release();
+            ends[1].release();
+            return EMFILE;
+        }
+        int first = (int) openNew(thread, ends[0], flags).raw();
+        int second = (int) openNew(thread, ends[1], flags).raw();
+        thread.memory().putInts(to, first, second);
+        return OK;
+    }
+
+    Result open(LinuxThread thread, Description description, boolean closesOnExec) {
+        return open(thread, description, closesOnExec, -1);
+    }
+
+    /// Gives a process a descriptor of the kernel's.
+    Result openFile(LinuxThread thread, int file, boolean closesOnExec) {
+        int made = filter.add(thread.notification, file, closesOnExec, -1);
+        if (made >= 0) {
+            thread.process.descriptors.close(
+                    made); // What is known of an earlier one with this number.
+        }
+        return Result.ofRaw(made);
+    }
+
+    /// Gives a process a descriptor for something that is answered here.
+    ///
+    /// @param at its number; negative: the lowest free one
+    Result open(LinuxThread thread, Description description, boolean closesOnExec, int at) {
+        int made = filter.add(thread.notification, description.lookalike(), closesOnExec, at);
+        if (made >= 0) {
+            thread.process.descriptors.put(made, description, closesOnExec);
+        } else {
+            description.release();
+        }
+        return Result.ofRaw(made);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.ordeal.virtual.kernel;
+
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Errno.EOPNOTSUPP;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.FALLOC_FL_KEEP_SIZE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.FALLOC_FL_PUNCH_HOLE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.FALLOC_FL_ZERO_RANGE;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
+
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/// The calls that change the size of a file, or its holes.
+final class SizeCalls {
+    private static final int ZEROES = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE;
+
+    private final Program program;
+    private final DiskAccess access;
+    private final FileView view;
+
+    SizeCalls(Program program, DiskAccess access) {
+        this.program = program;
+        this.access = access;
+        view = MachineFiles.of(program.host).view;
+    }
+
+    public Result truncate(LinuxThread thread, long pathname, long length) {
+        Path path =
+                program.paths.onDisk(
+                        Paths.resolved(
+                                thread.process, Paths.argument(thread, AT_FDCWD, pathname), true));
+        return path == null ? BY_KERNEL : resize(access.opened(path, 0), length);
+    }
+
+    public Result ftruncate(LinuxThread thread, int fd, long length) {
+        return resize(access.file(thread.process, fd), length);
+    }
+
+    public Result fallocate(LinuxThread thread, int descriptor, int mode, long from, long len) {
+        long to = from + len;
+        OpenFile file = access.file(thread.process, descriptor);
+        if (file == null || from < 0 || to <= from) {
+            return BY_KERNEL;
+        }
+        if ((mode & ~(FALLOC_FL_KEEP_SIZE | ZEROES)) != 0) {
+            return thread.refuse("mode " + mode, EOPNOTSUPP);
+        }
+        try {
+            program.disk.checkWrite(file.disk(), to);
+        } catch (IOException e) {
+            return DiskAccess.error(program.disk);
+        }
+        if ((mode & ZEROES) != 0) {
+            program.disk.changes(file.disk(), from, to);
+        }
+        boolean grows =
+                (mode & FALLOC_FL_KEEP_SIZE) == 0
+                        && to > DiskAccess.position(thread.process, descriptor, true);
+        Result answer = grows ? resize(file, to) : BY_KERNEL;
+        boolean isPlain = answer == BY_KERNEL && grows && mode == 0;
+        return isPlain && extended(thread.process, descriptor, to) ? OK : answer;
+    }
+
+    /// Makes a file longer without room on the real disk, which is mostly memory: each node of etcd reserves 128 MB at its start.
+    private static boolean extended(LinuxProcess process, int descriptor, long size) {
+        int copy = Linux.copy(process.handle, descriptor);
+        long failure = Linux.call(SystemCall.FTRUNCATE, copy, size, 0);
+        Linux.close(copy);
+        return failure == 0;
+    }
+
+    private Result resize(@Nullable OpenFile file, long size) {
+        if (file != null && size >= 0) {
+            try {
+                program.disk.checkWrite(file.disk(), size);
+            } catch (IOException e) {
+                return DiskAccess.error(program.disk);
+            }
+            program.disk.resizes(file.disk(), size);
+            view.changed(file.inode(), program.time(CLOCK_REALTIME));
+        }
+        return BY_KERNEL;
+    }
+}
