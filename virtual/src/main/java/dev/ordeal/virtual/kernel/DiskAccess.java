@@ -1,8 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
-import static dev.ordeal.virtual.kernel.abi.Errno.EIO;
-import static dev.ordeal.virtual.kernel.abi.Errno.ENOSPC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.F_GETFL;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_APPEND;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_DSYNC;
@@ -16,9 +14,8 @@ import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
-import dev.ordeal.virtual.world.Disk;
 import dev.ordeal.virtual.world.DiskFile;
-import java.io.IOException;
+import dev.ordeal.virtual.world.ErrorCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -46,10 +43,6 @@ final class DiskAccess {
         thread.waitsForDisk = true;
         thread.waitsUntil(program.nanos() + nanos);
         return true;
-    }
-
-    static Errno error(Disk disk) {
-        return disk.isFailing() ? EIO : ENOSPC;
     }
 
     /// The file behind one of the kernel's descriptors; null if it is on no disk of the machine.
@@ -100,10 +93,9 @@ final class DiskAccess {
             }
             boolean appends = file.appends() || (flags & RWF_APPEND) != 0;
             long from = at >= 0 && !appends ? at : position(thread.process, descriptor, appends);
-            try {
-                program.disk.checkWrite(file.disk(), from + size);
-            } catch (IOException e) {
-                return error(program.disk);
+            ErrorCode error = program.disk.writeError(file.disk(), from + size);
+            if (error != null) {
+                return Errno.of(error);
             }
             if (syncs) {
                 program.disk.writesThrough(file.disk(), from, from + size);

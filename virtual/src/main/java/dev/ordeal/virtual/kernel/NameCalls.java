@@ -20,9 +20,10 @@ import static dev.ordeal.virtual.kernel.abi.Fcntl.RENAME_EXCHANGE;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.RENAME_NOREPLACE;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
+import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.world.Disk;
-import java.io.IOException;
+import dev.ordeal.virtual.world.ErrorCode;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -140,8 +141,9 @@ final class NameCalls {
             return BY_KERNEL;
         }
         program.passes(DiskAccess.NANOS);
-        if (isNew && !hasRoom(path)) {
-            return DiskAccess.error(disk);
+        ErrorCode error = isNew ? createError(path) : null;
+        if (error != null) {
+            return Errno.of(error);
         }
         disk.opens(path, creates, truncates);
         if (isNew) {
@@ -176,16 +178,9 @@ final class NameCalls {
         return KernelFiles.isKernels(name) ? EROFS : BY_KERNEL;
     }
 
-    private boolean hasRoom(Path path) {
-        if (disk.isInMemory(path)) {
-            return true;
-        }
-        try {
-            disk.checkWrite(null, 0);
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
+    /// Why a name cannot be added; null if it can.
+    private @Nullable ErrorCode createError(Path path) {
+        return disk.isInMemory(path) ? null : disk.writeError(null, 0);
     }
 
     private void touch(@Nullable Path path) {
@@ -211,8 +206,9 @@ final class NameCalls {
         if (path == null || FileView.kind(path) != FileView.Kind.MISSING) {
             return BY_KERNEL;
         }
-        if (!hasRoom(path)) {
-            return DiskAccess.error(disk);
+        ErrorCode error = createError(path);
+        if (error != null) {
+            return Errno.of(error);
         }
         disk.createsName(path);
         thread.afterwards(() -> created(path));
@@ -230,8 +226,9 @@ final class NameCalls {
         if (from == null || to == null || areApart(fromName, toName)) {
             return BY_KERNEL;
         }
-        if (!hasRoom(to)) {
-            return DiskAccess.error(disk);
+        ErrorCode error = createError(to);
+        if (error != null) {
+            return Errno.of(error);
         }
         disk.links(from, to);
         thread.afterwards(() -> {

@@ -9,9 +9,10 @@ import static dev.ordeal.virtual.kernel.abi.Fcntl.FALLOC_FL_ZERO_RANGE;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
+import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
-import java.io.IOException;
+import dev.ordeal.virtual.world.ErrorCode;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -50,10 +51,9 @@ final class SizeCalls {
         if ((mode & ~(FALLOC_FL_KEEP_SIZE | ZEROES)) != 0) {
             return thread.refuse("mode " + mode, EOPNOTSUPP);
         }
-        try {
-            program.disk.checkWrite(file.disk(), to);
-        } catch (IOException e) {
-            return DiskAccess.error(program.disk);
+        ErrorCode error = program.disk.writeError(file.disk(), to);
+        if (error != null) {
+            return Errno.of(error);
         }
         if ((mode & ZEROES) != 0) {
             program.disk.changes(file.disk(), from, to);
@@ -76,10 +76,9 @@ final class SizeCalls {
 
     private Result resize(@Nullable OpenFile file, long size) {
         if (file != null && size >= 0) {
-            try {
-                program.disk.checkWrite(file.disk(), size);
-            } catch (IOException e) {
-                return DiskAccess.error(program.disk);
+            ErrorCode error = program.disk.writeError(file.disk(), size);
+            if (error != null) {
+                return Errno.of(error);
             }
             program.disk.resizes(file.disk(), size);
             view.changed(file.inode(), program.time(CLOCK_REALTIME));

@@ -30,6 +30,7 @@ import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.TcpInfo;
 import dev.ordeal.virtual.world.Binding;
+import dev.ordeal.virtual.world.CodedException;
 import dev.ordeal.virtual.world.Endpoint;
 import dev.ordeal.virtual.world.Listener;
 import dev.ordeal.virtual.world.Network;
@@ -38,6 +39,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -107,8 +109,8 @@ final class TcpSocket extends Socket implements Batchable {
             bound = net().free(program, binding(at), isHeld).at();
             others.add(this);
             return OK;
-        } catch (IOException e) {
-            return LinuxError.of(e);
+        } catch (CodedException e) {
+            return Errno.of(e.code);
         }
     }
 
@@ -147,8 +149,8 @@ final class TcpSocket extends Socket implements Batchable {
             bound = listener.local;
             listener.waiters.add(this::changed);
             return OK;
-        } catch (IOException e) {
-            return LinuxError.of(e);
+        } catch (CodedException e) {
+            return Errno.of(e.code);
         }
     }
 
@@ -185,9 +187,9 @@ final class TcpSocket extends Socket implements Batchable {
             toldOfAnswer = false;
             failed = false;
             try {
-                connected(net().begin(program, bound, to));
-            } catch (IOException e) {
-                return LinuxError.of(e);
+                connected(net().connect(program, bound, to));
+            } catch (CodedException e) {
+                return Errno.of(e.code);
             }
         } else if (toldOfAnswer && !thread.hasWaited()) {
             return EISCONN;
@@ -214,7 +216,7 @@ final class TcpSocket extends Socket implements Batchable {
             return takeRefusal();
         }
         toldOfBreak = true;
-        Errno error = LinuxError.of(connection.failure());
+        Errno error = Errno.of(connection.error());
         boolean followsEnd = error == ECONNRESET && connection.hasEnded();
         return followsEnd ? EPIPE : error;
     }
@@ -224,14 +226,13 @@ final class TcpSocket extends Socket implements Batchable {
             return OK;
         }
         toldOfAnswer = true;
-        try {
-            connection.check();
+        if (!connection.isRefused()) {
             return OK;
-        } catch (IOException e) {
-            connection = null;
-            failed = true;
-            return LinuxError.of(e);
         }
+        Errno refusal = Errno.of(connection.error());
+        connection = null;
+        failed = true;
+        return refusal;
     }
 
     @Override
@@ -311,7 +312,7 @@ final class TcpSocket extends Socket implements Batchable {
             memory.scatter(to, bytes.array());
             return Result.of(count);
         } catch (IOException e) {
-            return LinuxError.of(e);
+            return Errno.of(connection.error());
         }
     }
 
@@ -327,10 +328,11 @@ final class TcpSocket extends Socket implements Batchable {
 
     @Override
     public Result skip(int size) {
+        Endpoint plain = Objects.requireNonNull(connection);
         try {
-            return connection == null ? OK : Result.of(connection.read(ByteBuffer.allocate(size)));
+            return Result.of(plain.read(ByteBuffer.allocate(size)));
         } catch (IOException e) {
-            return LinuxError.of(e);
+            return Errno.of(plain.error());
         }
     }
 
@@ -364,8 +366,8 @@ final class TcpSocket extends Socket implements Batchable {
         try {
             int written = connection.write(ByteBuffer.wrap(bytes));
             return written == 0 && bytes.length > 0 ? BLOCKED : Result.of(written);
-        } catch (IOException e) {
-            return LinuxError.of(e);
+        } catch (IOException shutOrBroken) {
+            return EPIPE;
         }
     }
 

@@ -4,7 +4,6 @@ import static dev.ordeal.virtual.kernel.abi.Errno.EAFNOSUPPORT;
 import static dev.ordeal.virtual.kernel.abi.Errno.ECONNREFUSED;
 import static dev.ordeal.virtual.kernel.abi.Errno.EDESTADDRREQ;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
-import static dev.ordeal.virtual.kernel.abi.Errno.EMSGSIZE;
 import static dev.ordeal.virtual.kernel.abi.Errno.ENETUNREACH;
 import static dev.ordeal.virtual.kernel.abi.Errno.ENOTCONN;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
@@ -26,9 +25,9 @@ import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Result.Value;
 import dev.ordeal.virtual.world.Binding;
+import dev.ordeal.virtual.world.CodedException;
 import dev.ordeal.virtual.world.Datagrams;
 import dev.ordeal.virtual.world.Host;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -68,8 +67,8 @@ final class UdpSocket extends Socket {
         try {
             packets.bind(new Binding(at, shared, isOnlyIpv6()));
             return OK;
-        } catch (IOException e) {
-            return LinuxError.of(e);
+        } catch (CodedException e) {
+            return Errno.of(e.code);
         }
     }
 
@@ -255,8 +254,8 @@ final class UdpSocket extends Socket {
         try {
             packets.send(bytes, source, to);
             return Result.of(bytes.length);
-        } catch (IOException e) {
-            return String.valueOf(e.getMessage()).contains("long") ? EMSGSIZE : ECONNREFUSED;
+        } catch (CodedException e) {
+            return Errno.of(e.code);
         }
     }
 

@@ -76,11 +76,15 @@ public final class Datagrams {
     ///
     /// @param shared whether others may use the same port, as multicast receivers do
     public void bind(@Nullable InetSocketAddress at, boolean shared) throws BindException {
-        bind(new Binding(Binding.of(at).at(), shared, false));
+        try {
+            bind(new Binding(Binding.of(at).at(), shared, false));
+        } catch (CodedException e) {
+            throw new BindException(e.getMessage());
+        }
     }
 
     /// Takes a port, or any free one. A group stands for all addresses.
-    public void bind(Binding wanted) throws BindException {
+    public void bind(Binding wanted) throws CodedException {
         InetAddress address = wanted.at().getAddress();
         Binding own = wanted;
         if (address != null && address.isMulticastAddress()) {
@@ -105,19 +109,25 @@ public final class Datagrams {
     }
 
     public void send(byte[] bytes, InetSocketAddress to) throws IOException {
-        send(bytes, local().getAddress(), to);
+        try {
+            send(bytes, local().getAddress(), to);
+        } catch (CodedException e) {
+            throw e.code == ErrorCode.ECONNREFUSED
+                    ? new PortUnreachableException(e.getMessage())
+                    : new IOException(e.getMessage());
+        }
     }
 
     /// Sends a packet from a chosen address.
     ///
     /// @param source one of the machine's addresses; `0.0.0.0` or `::` for the one that leads there
-    public void send(byte[] bytes, InetAddress source, InetSocketAddress to) throws IOException {
+    public void send(byte[] bytes, InetAddress source, InetSocketAddress to) throws CodedException {
         if (bytes.length > LARGEST) {
-            throw new IOException("Message too long");
+            throw new CodedException(ErrorCode.EMSGSIZE);
         }
         if (unreachable) {
             unreachable = false;
-            throw new PortUnreachableException("Connection refused");
+            throw new CodedException(ErrorCode.ECONNREFUSED);
         }
         Host here = node.host;
         InetSocketAddress from =
@@ -208,7 +218,7 @@ public final class Datagrams {
     public @Nullable Packet receive() throws PortUnreachableException {
         if (unreachable && arrived.isEmpty()) {
             unreachable = false;
-            throw new PortUnreachableException("Connection refused");
+            throw new PortUnreachableException(ErrorCode.ECONNREFUSED.message);
         }
         return arrived.poll();
     }

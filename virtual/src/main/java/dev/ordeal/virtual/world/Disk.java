@@ -260,18 +260,24 @@ public final class Disk {
         return file(path);
     }
 
-    /// Throws if bytes cannot be written up to this position.
+    /// Why bytes cannot be written up to this position; null if they can.
     ///
     /// @param file null: it is not there yet
-    public void checkWrite(@Nullable DiskFile file, long to) throws IOException {
+    public @Nullable ErrorCode writeError(@Nullable DiskFile file, long to) {
         if (file != null && file.isElsewhere) {
-            return;
+            return null;
         }
         if (failing) {
-            throw new IOException("Input/output error");
+            return ErrorCode.EIO;
         }
-        if (full && (file == null || to > file.path.toFile().length())) {
-            throw new IOException("No space left on device");
+        return full && (file == null || to > file.path.toFile().length()) ? ErrorCode.ENOSPC : null;
+    }
+
+    /// Throws the [#writeError] as the JDK does.
+    public void checkWrite(@Nullable DiskFile file, long to) throws IOException {
+        ErrorCode error = writeError(file, to);
+        if (error != null) {
+            throw new IOException(error.message);
         }
     }
 
@@ -282,7 +288,7 @@ public final class Disk {
 
     public void checkSync() throws IOException {
         if (failing) {
-            throw new IOException("Input/output error");
+            throw new IOException(ErrorCode.EIO.message);
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.ordeal.virtual.world;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -36,7 +38,7 @@ public final class Endpoint {
 
     // Connecting
     private boolean answered;
-    private @Nullable IOException refusal;
+    private @Nullable ErrorCode refusal;
 
     // Reading
     private final ArrayDeque<ByteBuffer> arrived = new ArrayDeque<>();
@@ -54,7 +56,7 @@ public final class Endpoint {
     private long silenceNanos;
 
     private boolean closed;
-    private @Nullable String broken;
+    private @Nullable ErrorCode broken;
 
     Endpoint(
             Node node,
@@ -67,7 +69,7 @@ public final class Endpoint {
         this.node = node;
         this.local = local;
         this.remote = remote;
-        this.out = out.new Lane(node, () -> breaks("Connection timed out"));
+        this.out = out.new Lane(node, () -> breaks(ErrorCode.ETIMEDOUT));
         this.live = live;
         this.traffic = traffic;
         this.arrival = arrival;
@@ -93,7 +95,7 @@ public final class Endpoint {
         server.live.add(server);
     }
 
-    void answer(@Nullable IOException refused) {
+    void answer(@Nullable ErrorCode refused) {
         answered = true;
         refusal = refused;
         waiters.wake();
@@ -107,8 +109,9 @@ public final class Endpoint {
     /// Throws if the attempt to connect failed.
     public void check() throws IOException {
         if (refusal != null) {
-            refusal.fillInStackTrace();
-            throw refusal;
+            throw refusal == ErrorCode.EHOSTUNREACH
+                    ? new NoRouteToHostException(refusal.message)
+                    : new ConnectException(refusal.message);
         }
     }
 
@@ -133,9 +136,9 @@ public final class Endpoint {
         return broken != null;
     }
 
-    /// Why it is broken.
-    public SocketException failure() {
-        return new SocketException(broken);
+    /// Why it is [refused][#isRefused] or [broken][#isBroken].
+    public ErrorCode error() {
+        return Objects.requireNonNull(refusal == null ? broken : refusal);
     }
 
     public boolean isOutputShut() {
@@ -190,7 +193,7 @@ public final class Endpoint {
         if (count > 0) {
             confirm(count);
         } else if (broken != null) {
-            throw failure();
+            throw new SocketException(broken.message);
         } else if (ended && before > 0) {
             return -1;
         }
@@ -224,7 +227,7 @@ public final class Endpoint {
         traffic.arrives(message, !closed);
         if (closed) {
             // Nobody will read it, and the sender is told so.
-            send(() -> peer().breaks("Connection reset"));
+            send(() -> peer().breaks(ErrorCode.ECONNRESET));
         } else {
             arrived.add(bytes);
             unread += bytes.remaining();
@@ -263,7 +266,7 @@ public final class Endpoint {
             throw new SocketException("Socket closed");
         }
         if (outputShut || broken != null) {
-            throw new SocketException("Broken pipe");
+            throw new SocketException(ErrorCode.EPIPE.message);
         }
         int size = Math.min(from.remaining(), WINDOW - underway);
         if (size > 0) {
@@ -320,7 +323,7 @@ public final class Endpoint {
                     node,
                     () -> {
                         if (!out.holdsSomething()) {
-                            breaks("Connection timed out");
+                            breaks(ErrorCode.ETIMEDOUT);
                         }
                     });
         }
@@ -336,7 +339,7 @@ public final class Endpoint {
         if (peer != null && broken == null) {
             if (abort || unread > 0) {
                 out.forget();
-                send(() -> peer().breaks("Connection reset"));
+                send(() -> peer().breaks(ErrorCode.ECONNRESET));
             } else {
                 shutOutput();
             }
@@ -363,12 +366,12 @@ public final class Endpoint {
 
     /// Something between both ends breaks the connection.
     void reset() {
-        peer().breaks("Connection reset");
-        breaks("Connection reset");
+        peer().breaks(ErrorCode.ECONNRESET);
+        breaks(ErrorCode.ECONNRESET);
     }
 
     /// The connection is lost. What has arrived can still be read.
-    void breaks(String why) {
+    void breaks(ErrorCode why) {
         if (broken == null && !closed) {
             broken = why;
             out.forget();

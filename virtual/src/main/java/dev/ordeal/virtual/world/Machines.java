@@ -1,6 +1,5 @@
 package dev.ordeal.virtual.world;
 
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -107,16 +106,16 @@ final class Machines {
     /// The address to bind to.
     ///
     /// @param taken whether a port is in use
-    Binding free(Host host, Binding wanted, Predicate<Binding> taken) throws BindException {
+    Binding free(Host host, Binding wanted, Predicate<Binding> taken) throws CodedException {
         InetAddress at = wanted.at().isUnresolved() ? Host.ANY : wanted.at().getAddress();
         if (!host.has(at)) {
-            throw new BindException("Cannot assign requested address");
+            throw new CodedException(ErrorCode.EADDRNOTAVAIL);
         }
         int port = wanted.at().getPort();
         if (port != 0) {
             Binding exact = wanted.movedTo(new InetSocketAddress(at, port));
             if (taken.test(exact)) {
-                throw new BindException("Address already in use");
+                throw new CodedException(ErrorCode.EADDRINUSE);
             }
             return exact;
         }

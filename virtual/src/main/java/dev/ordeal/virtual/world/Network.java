@@ -3,7 +3,6 @@ package dev.ordeal.virtual.world;
 import dev.ordeal.virtual.world.Message.Trouble;
 import java.io.IOException;
 import java.net.BindException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
@@ -105,13 +104,18 @@ public final class Network {
 
     /// Where a socket is bound that asks for this; port 0 becomes a free one.
     public Binding free(Node node, Binding wanted) throws BindException {
-        return free(node, wanted, each -> false);
+        try {
+            return free(node, wanted, each -> false);
+        } catch (CodedException e) {
+            throw new BindException(e.getMessage());
+        }
     }
 
     /// The same where sockets hold ports without listening.
     ///
     /// @param isHeld whether one of them is in the way
-    public Binding free(Node node, Binding wanted, Predicate<Binding> isHeld) throws BindException {
+    public Binding free(Node node, Binding wanted, Predicate<Binding> isHeld)
+            throws CodedException {
         return machines.free(
                 node.host, wanted, isHeld.or(each -> listeners.isTaken(node.host, each)));
     }
@@ -121,14 +125,18 @@ public final class Network {
     /// @param backlog how many may wait to be accepted; 0: as many as usual
     public Listener listen(Node node, @Nullable InetSocketAddress at, int backlog)
             throws BindException {
-        return listen(node, Binding.of(at), backlog);
+        try {
+            return listen(node, Binding.of(at), backlog);
+        } catch (CodedException e) {
+            throw new BindException(e.getMessage());
+        }
     }
 
     /// Accepts connections.
     ///
     /// @param backlog how many may wait to be accepted; 0: as many as usual
-    public Listener listen(Node node, Binding at, int backlog) throws BindException {
-        Listener listener = new Listener(node, free(node, at), backlog);
+    public Listener listen(Node node, Binding at, int backlog) throws CodedException {
+        Listener listener = new Listener(node, free(node, at, each -> false), backlog);
         listeners.add(listener);
         machines.owns(node.host, listener.local.getPort());
         return listener;
@@ -146,6 +154,16 @@ public final class Network {
         if (to.isUnresolved()) {
             throw new UnknownHostException(to.getHostString());
         }
+        try {
+            return connect(node, from, to);
+        } catch (CodedException e) {
+            throw new NoRouteToHostException(e.getMessage());
+        }
+    }
+
+    /// The same for a resolved address.
+    public Endpoint connect(Node node, @Nullable InetSocketAddress from, InetSocketAddress to)
+            throws CodedException {
         Host here = node.host;
         InetSocketAddress remote = to;
         if (to.getAddress().isAnyLocalAddress()) {
@@ -154,7 +172,7 @@ public final class Network {
                             Host.isIpv6(to.getAddress()) ? Host.LOOPBACK_6 : Host.LOOPBACK,
                             to.getPort());
         } else if (!here.hasRoute(to.getAddress())) {
-            throw new NoRouteToHostException("Network is unreachable");
+            throw new CodedException(ErrorCode.ENETUNREACH);
         }
         Host there = machines.target(here, remote);
         InetAddress address =
@@ -166,8 +184,7 @@ public final class Network {
         Link out = link(here, there == null ? here : there);
         Endpoint end = new Endpoint(node, local, remote, out, connections, traffic, each -> {});
         if (there == null) {
-            IOException unknown = new NoRouteToHostException("No route to host");
-            scheduler.after(node, 3_000_000_000L, () -> end.answer(unknown));
+            scheduler.after(node, 3_000_000_000L, () -> end.answer(ErrorCode.EHOSTUNREACH));
         } else {
             scheduler.after(node, link(here, there).latency(), () -> arrives(end, here, there, 0));
         }
@@ -187,7 +204,7 @@ public final class Network {
         }
         if (isCut || (listener != null && listener.isFull())) {
             if (attempts == 7) {
-                end.answer(new ConnectException("Connection timed out"));
+                end.answer(ErrorCode.ETIMEDOUT);
             } else {
                 long wait = 1_000_000_000L << attempts;
                 scheduler.after(end.node, wait, () -> arrives(end, here, there, attempts + 1));
@@ -195,8 +212,7 @@ public final class Network {
             return;
         }
         if (listener == null) {
-            IOException refused = new ConnectException("Connection refused");
-            scheduler.after(end.node, back.latency(), () -> end.answer(refused));
+            scheduler.after(end.node, back.latency(), () -> end.answer(ErrorCode.ECONNREFUSED));
             return;
         }
         InetSocketAddress local = end.remote;

@@ -206,7 +206,7 @@ final class NetworkTest extends TwoMachines {
     }
 
     @Test
-    void aListenerForIpv6AloneLeavesIpv4ToOthers() throws IOException {
+    void aListenerForIpv6AloneLeavesIpv4ToOthers() throws IOException, CodedException {
         Listener alone = world.net.listen(two, new Binding(at("::"), false, true), 0);
         Listener beside = listen("0.0.0.0");
         assertThat(reaches("fd10::2", alone)).isTrue();
@@ -263,7 +263,7 @@ final class NetworkTest extends TwoMachines {
     }
 
     @Test
-    void listenersShareAPortIfAllSaySo() throws IOException {
+    void listenersShareAPortIfAllSaySo() throws IOException, CodedException {
         Binding shared = new Binding(address(two), true, false);
         Listener first = world.net.listen(two, shared, 0);
         Listener second = world.net.listen(two, shared, 0);

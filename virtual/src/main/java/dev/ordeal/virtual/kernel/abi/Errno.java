@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel.abi;
 
+import dev.ordeal.virtual.world.ErrorCode;
 import java.util.List;
 
 /// Why a system call fails; see errno(3).
@@ -158,6 +159,10 @@ public enum Errno implements Result {
             }
         }
         return EIO; // Drivers sometimes let one of the kernel's own numbers out.
+    }
+
+    public static Errno of(ErrorCode code) {
+        return valueOf(code.name());
     }
 
     /// Whether the real kernel has returned this error.
