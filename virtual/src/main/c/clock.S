@@ -1,5 +1,5 @@
 # What a program finds in place of the kernel's functions that tell the time without a system call. They read the clock in the memory that
-# all programs share with the supervisor. KernelFunctions.java puts this there, and SharedClock.java has the other side.
+# all programs share with the supervisor. Vdso.java puts this there, and SharedClock.java has the other side.
 #
 #   0    clock_gettime
 #   80   gettimeofday

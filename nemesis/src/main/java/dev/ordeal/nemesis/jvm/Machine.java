@@ -2,7 +2,7 @@ package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.virtual.kernel.LinuxProgram;
-import dev.ordeal.virtual.kernel.SysFolder;
+import dev.ordeal.virtual.kernel.SysFs;
 import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Host;
 import dev.ordeal.virtual.world.World;
@@ -138,7 +138,7 @@ final class Machine {
         for (String each : List.of("tmp", "shm")) {
             Files.createDirectories(beside.resolve(each));
         }
-        SysFolder.write(beside, world.net.host(name));
+        SysFs.write(beside, world.net.host(name));
         String hosts = world.net.hosts().stream().map(Machine::names).collect(Collectors.joining());
         Files.writeString(beside.resolve("hosts"), LOOPBACKS + hosts);
         Files.writeString(beside.resolve("hostname"), name + "\n");

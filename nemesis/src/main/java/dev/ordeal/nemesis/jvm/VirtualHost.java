@@ -94,7 +94,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
     }
 
     private void spares(NodeId node, String file) {
-        machine(node).disk.spares(directory(node).resolve(file).toAbsolutePath().normalize());
+        machine(node).disk.spare(directory(node).resolve(file).toAbsolutePath().normalize());
     }
 
     /// Gives a node ports of its own at 127.0.0.1, as it has among the processes of one machine.

@@ -98,7 +98,7 @@ public final class DiskHooks {
     // Opening
 
     private static void opens(Path path, boolean creates, boolean truncates) {
-        tell(disk -> disk.opens(path, creates, truncates));
+        tell(disk -> disk.beforeOpen(path, creates, truncates));
     }
 
     private static void opened(FileDescriptor descriptor, Path path, boolean syncs) {
@@ -167,10 +167,10 @@ public final class DiskHooks {
         }
         if (node.files.syncsEachWrite(descriptor)) {
             long at = from.get();
-            tell(each -> each.writesThrough(file, at, at + count));
+            tell(each -> each.beforeSyncedWrite(file, at, at + count));
         } else if (file.isWatched()) {
             long at = from.get();
-            tell(each -> each.changes(file, at, at + count));
+            tell(each -> each.beforeWrite(file, at, at + count));
         }
     }
 
@@ -245,7 +245,7 @@ public final class DiskHooks {
     private static void cuts(FileDescriptor descriptor, long length) {
         DiskFile file = node().files.file(descriptor);
         if (file != null) {
-            tell(disk -> disk.resizes(file, length));
+            tell(disk -> disk.beforeTruncate(file, length));
         }
     }
 
@@ -272,17 +272,17 @@ public final class DiskHooks {
     public static void force(Object channel, boolean metadata) throws IOException {
         DiskFile file = syncs().file(Jdk.descriptor(channel));
         if (file != null) {
-            tell(disk -> disk.synced(file));
+            tell(disk -> disk.fsync(file));
         } else {
             Path path = path(Jdk.path(channel));
-            tell(disk -> disk.synced(path));
+            tell(disk -> disk.fsync(path));
         }
     }
 
     public static void sync(Object descriptor) throws IOException {
         DiskFile file = syncs().file((FileDescriptor) descriptor);
         if (file != null) {
-            tell(disk -> disk.synced(file));
+            tell(disk -> disk.fsync(file));
         }
     }
 
@@ -305,12 +305,12 @@ public final class DiskHooks {
 
     private static void creates(Object name) {
         Path path = path(name);
-        tell(disk -> disk.createsName(path));
+        tell(disk -> disk.beforeCreate(path));
     }
 
     private static void deletes(Object name) {
         Path path = path(name);
-        tell(disk -> disk.deletes(path));
+        tell(disk -> disk.beforeUnlink(path));
     }
 
     public static void createFileExclusively(Object system, Object path) {
@@ -328,7 +328,7 @@ public final class DiskHooks {
     public static void link(Object existing, Object path) {
         Path from = path(existing);
         Path to = path(path);
-        tell(disk -> disk.links(from, to));
+        tell(disk -> disk.beforeLink(from, to));
     }
 
     public static void symlink(Object target, Object path) {
@@ -350,7 +350,7 @@ public final class DiskHooks {
     public static void rename(Object from, Object to) {
         Path before = path(from);
         Path after = path(to);
-        tell(disk -> disk.renames(before, after));
+        tell(disk -> disk.beforeRename(before, after));
     }
 
     public static void rename(Object system, Object from, Object to) {

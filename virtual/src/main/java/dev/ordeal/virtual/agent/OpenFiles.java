@@ -86,7 +86,7 @@ final class OpenFiles {
 
     void maps(DiskFile file, long address, long from, long size) {
         mappings.put(address, new Mapping(file, from, from + size));
-        tell(disk -> disk.maps(file, from, from + size));
+        tell(disk -> disk.beforeMmap(file, from, from + size));
     }
 
     void syncsMemory(long address, long length) {
@@ -95,7 +95,7 @@ final class OpenFiles {
             Mapping mapping = entry.getValue();
             long from = mapping.from + address - entry.getKey();
             if (from < mapping.to) {
-                tell(disk -> disk.synced(mapping.file, from, from + length));
+                tell(disk -> disk.msync(mapping.file, from, from + length));
             }
         }
     }

@@ -34,14 +34,14 @@ final class Batch {
 
     private static final Scratch SHARED = SharedMemory.BYTES;
 
-    private record Connection(int descriptor, Batchable socket) {}
+    private record Connection(int fd, Batchable socket) {}
 
     private final LinuxProcess process;
 
     /// Those that it has used lately, the oldest first.
     private final List<Connection> connections = new ArrayList<>();
 
-    private @Nullable EventPoll poll;
+    private @Nullable Epoll poll;
     private int pollDescriptor;
     private long closingsSeen;
     private boolean isOpen;
@@ -51,7 +51,7 @@ final class Batch {
     }
 
     /// To be called outside of a simulation, where files are real.
-    static void begins() {
+    static void load() {
         SHARED.put(ENTRY, Launcher.resource("batch-x86_64"));
     }
 
@@ -72,7 +72,7 @@ final class Batch {
                 used += unread;
             }
             boolean canWrite = isPlain && each.socket.room() >= MOST_BYTES;
-            SHARED.putInts(at, each.descriptor, from).putInts(at + 8, used, canWrite ? 1 : 0);
+            SHARED.putInts(at, each.fd, from).putInts(at + 8, used, canWrite ? 1 : 0);
         }
         SHARED.putInt(QUIET_POLL, poll != null && poll.ready() == 0 ? pollDescriptor : -1);
         SHARED.putInt(OFFERS_MADE, connections.size());
@@ -82,27 +82,27 @@ final class Batch {
     }
 
     private void forgetClosed() {
-        Descriptors descriptors = process.descriptors;
+        FdTable descriptors = process.fds;
         if (closingsSeen != descriptors.closings) {
             closingsSeen = descriptors.closings;
-            connections.removeIf(each -> descriptors.get(each.descriptor) != each.socket);
+            connections.removeIf(each -> descriptors.get(each.fd) != each.socket);
             poll = descriptors.get(pollDescriptor) == poll ? poll : null;
         }
     }
 
     /// A call that came alone shows what is worth an offer.
     private void learn(LinuxThread thread) {
-        int descriptor = (int) thread.arguments[0];
+        int fd = (int) thread.arguments[0];
         if (thread.call == SystemCall.EPOLL_PWAIT) {
-            poll = process.descriptors.get(descriptor) instanceof EventPoll found ? found : null;
-            pollDescriptor = descriptor;
+            poll = process.fds.get(fd) instanceof Epoll found ? found : null;
+            pollDescriptor = fd;
         } else if ((thread.call == SystemCall.READ || thread.call == SystemCall.WRITE)
-                && process.descriptors.get(descriptor) instanceof Batchable socket) {
+                && process.fds.get(fd) instanceof Batchable socket) {
             connections.removeIf(each -> each.socket == socket);
             if (connections.size() == MOST_OFFERS) {
                 connections.removeFirst();
             }
-            connections.add(new Connection(descriptor, socket));
+            connections.add(new Connection(fd, socket));
         }
     }
 
@@ -132,7 +132,7 @@ final class Batch {
                             process + " was told " + answer + " by a call that gives " + done);
                 }
             }
-            process.program.notes(call, answer);
+            process.program.traceCall(call, answer);
         }
         return count;
     }

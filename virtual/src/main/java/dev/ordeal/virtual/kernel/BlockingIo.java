@@ -8,26 +8,27 @@ import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Result.Value;
 import java.util.List;
 
-/// Reads and writes that wait until a [Description] is ready, unless it or the call is nonblocking.
+/// Reads and writes that wait until a [FileDescription] is ready, unless it or the call is nonblocking.
 final class BlockingIo {
     private static final int MOST_AT_ONCE = 1 << 20;
 
     private BlockingIo() {}
 
     /// What of a large piece is copied in one step.
-    static List<Iovec> part(List<Iovec> pieces) {
-        return pieces.size() == 1 && pieces.getFirst().size() > MOST_AT_ONCE
-                ? List.of(new Iovec(pieces.getFirst().address(), MOST_AT_ONCE))
-                : pieces;
+    static List<Iovec> part(List<Iovec> iovecs) {
+        return iovecs.size() == 1 && iovecs.getFirst().size() > MOST_AT_ONCE
+                ? List.of(new Iovec(iovecs.getFirst().address(), MOST_AT_ONCE))
+                : iovecs;
     }
 
-    static Result read(LinuxThread thread, Description from, List<Iovec> to) {
+    static Result read(LinuxThread thread, FileDescription from, List<Iovec> to) {
         Result result = from.read(thread.memory(), to);
         return result == BLOCKED ? awaitReadable(thread, from, false) : result;
     }
 
     /// Writes all of it, in several steps if there is no room: a program that waits expects no less.
-    static Result write(LinuxThread thread, Description to, List<Iovec> from, boolean doesNotWait) {
+    static Result write(
+            LinuxThread thread, FileDescription to, List<Iovec> from, boolean dontWait) {
         int size = Memory.size(from);
         while (true) {
             if (thread.transferred > 0 && to.hasFailed()) {
@@ -36,34 +37,35 @@ final class BlockingIo {
             Result result =
                     to.write(thread.memory(), part(Memory.behind(from, thread.transferred)));
             if (result == BLOCKED) {
-                result = awaitWritable(thread, to, doesNotWait);
+                result = awaitWritable(thread, to, dontWait);
             }
             if (!(result instanceof Value(long written))) {
                 return result == BLOCKED ? BLOCKED : thread.transferredOr(result);
             }
             thread.transferred += (int) written;
-            if (thread.transferred >= size || to.nonblocking || doesNotWait) {
+            if (thread.transferred >= size || to.nonblocking || dontWait) {
                 return Result.of(thread.transferred);
             }
         }
     }
 
-    static Result awaitReadable(LinuxThread thread, Description from, boolean doesNotWait) {
-        return doesNotWait ? EAGAIN : await(thread, from, from.readTimeoutNanos());
+    static Result awaitReadable(LinuxThread thread, FileDescription from, boolean dontWait) {
+        return dontWait ? EAGAIN : await(thread, from, from.readTimeoutNanos());
     }
 
-    static Result awaitWritable(LinuxThread thread, Description to, boolean doesNotWait) {
-        return doesNotWait ? EAGAIN : await(thread, to, to.writeTimeoutNanos());
+    static Result awaitWritable(LinuxThread thread, FileDescription to, boolean dontWait) {
+        return dontWait ? EAGAIN : await(thread, to, to.writeTimeoutNanos());
     }
 
-    private static Result await(LinuxThread thread, Description description, long timeoutNanos) {
-        if (description.nonblocking || thread.isLate()) {
+    private static Result await(
+            LinuxThread thread, FileDescription description, long timeoutNanos) {
+        if (description.nonblocking || thread.hasTimedOut()) {
             return EAGAIN;
         }
         if (timeoutNanos > 0) {
-            thread.waitsUntil(thread.process.program.nanos() + timeoutNanos);
+            thread.setDeadline(thread.process.program.nanos() + timeoutNanos);
         }
-        description.wakes(thread.waker);
+        description.addWaiter(thread.waker);
         return BLOCKED;
     }
 }

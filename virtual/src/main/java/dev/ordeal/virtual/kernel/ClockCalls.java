@@ -87,7 +87,7 @@ final class ClockCalls {
     public Result nanosleep(LinuxThread thread, long duration, long rem) {
         long nanos = thread.memory().nanos(duration);
         thread.timeLeft = left -> thread.memory().putNanos(rem, left);
-        GoMonitor sysmon = thread.process.monitor;
+        GoSysmon sysmon = thread.process.sysmon;
         return sysmon.isCaller(thread, nanos)
                 ? sysmon.sleep(thread, nanos)
                 : sleep(thread, program.nanos() + nanos);
@@ -104,17 +104,17 @@ final class ClockCalls {
     }
 
     private Result sleep(LinuxThread thread, long until) {
-        if (thread.isLate()) {
+        if (thread.hasTimedOut()) {
             return OK;
         }
-        thread.waitsUntil(Math.max(until, program.nanos() + LinuxThread.SHORTEST_SLEEP));
+        thread.setDeadline(Math.max(until, program.nanos() + LinuxThread.SHORTEST_SLEEP));
         return BLOCKED;
     }
 
     /// Whoever asks for the time is mostly in a loop, at the end of its turn: see [SharedClock].
     private void chargeForReading() {
-        program.passes(LOOK_NANOS);
-        program.turns().yields();
+        program.advanceClock(LOOK_NANOS);
+        program.timeSlice().endTurn();
     }
 
     /// What a clock shows; negative if there is no such clock. Those of the processor count the virtual time that calls take.
@@ -122,7 +122,7 @@ final class ClockCalls {
         if (clock >= 0 && clock != CLOCK_PROCESS_CPUTIME_ID && clock != CLOCK_THREAD_CPUTIME_ID) {
             return program.time(clock);
         }
-        asking.countsWork();
+        asking.countWork();
         boolean ofThread =
                 clock == CLOCK_THREAD_CPUTIME_ID
                         || (clock < 0 && (clock & CPUCLOCK_PERTHREAD_MASK) != 0);
@@ -135,14 +135,14 @@ final class ClockCalls {
             return thread == null ? -1 : thread.busyNanos;
         }
         return program.processes().alive().stream()
-                .filter(each -> each.number == number)
+                .filter(each -> each.pid == number)
                 .mapToLong(each -> each.busyNanos)
                 .findFirst()
                 .orElse(-1);
     }
 
     private long childrensNanos(LinuxProcess parent) {
-        long unused = program.processes().forgetsAwaited();
+        long unused = program.processes().forgetReaped();
         return parent.childrensNanos;
     }
 }

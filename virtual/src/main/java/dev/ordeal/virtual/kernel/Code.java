@@ -7,8 +7,8 @@ import java.util.Map;
 
 /// The places in the code of a program or library that are changed in memory. Each file is searched once.
 ///
-/// @param masks where it asks for [random numbers of the processor][ProcessorChance]
-record Code(List<CounterReading> readings, List<Integer> masks, List<Detours.Place> calls) {
+/// @param masks where it asks for [random numbers of the processor][Rdrand]
+record Code(List<Rdtsc> readings, List<Integer> masks, List<Detours.Place> calls) {
     /// All instructions of interest begin with it.
     private static final byte ESCAPE = 0x0f;
 
@@ -19,7 +19,7 @@ record Code(List<CounterReading> readings, List<Integer> masks, List<Detours.Pla
 
     static Code of(LinuxProcess process, MemoryMap.Region region) {
         return KNOWN.computeIfAbsent(
-                region.content(process.id), each -> of(process.memory.bytes(region)));
+                region.content(process.hostPid), each -> of(process.memory.bytes(region)));
     }
 
     static Code of(byte[] bytes) {
@@ -27,8 +27,8 @@ record Code(List<CounterReading> readings, List<Integer> masks, List<Detours.Pla
         for (int at = 0; at < bytes.length - AFTER; at++) {
             if (bytes[at] == ESCAPE) {
                 switch (bytes[at + 1]) {
-                    case 0x31, 0x01 -> CounterReading.at(bytes, at).ifPresent(code.readings::add);
-                    case (byte) 0xa2 -> code.masks.addAll(ProcessorChance.masks(bytes, at));
+                    case 0x31, 0x01 -> Rdtsc.at(bytes, at).ifPresent(code.readings::add);
+                    case (byte) 0xa2 -> code.masks.addAll(Rdrand.masks(bytes, at));
                     case 0x05 -> Detours.place(bytes, at).ifPresent(code.calls::add);
                     default -> {}
                 }

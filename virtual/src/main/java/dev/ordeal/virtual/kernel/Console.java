@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// The standard output or error of a program, line by line.
-final class Console extends Description {
+final class Console extends FileDescription {
     private final Consumer<String> lines;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
@@ -46,7 +46,7 @@ final class Console extends Description {
     }
 
     /// What a program printed last may lack the end of its line.
-    void ends() {
+    void flushLastLine() {
         if (line.size() > 0) {
             flush();
         }

@@ -23,13 +23,13 @@ final class CopyCalls {
     private static final Scratch BYTES = new Scratch(AT_ONCE);
 
     /// The memory of this supervisor, for descriptions that read into that of a program.
-    private static final Memory HERE = new Memory(Linux.ownNumber());
+    private static final Memory HERE = new Memory(Linux.getpid());
 
     /// One side of a copy.
     ///
     /// @param in what is answered here; null for a file
     /// @param place where the program has the position in a file, and wants the next one; 0: the descriptor has it
-    private record Side(int descriptor, @Nullable Description in, long place) {}
+    private record Side(int fd, @Nullable FileDescription in, long place) {}
 
     private final DiskAccess access;
 
@@ -58,15 +58,15 @@ final class CopyCalls {
         return from.in != null || to.in != null ? EINVAL : copy(thread, from, to, len, false);
     }
 
-    private static Side side(LinuxThread thread, int descriptor, long place) {
-        return new Side(descriptor, thread.process.descriptors.get(descriptor), place);
+    private static Side side(LinuxThread thread, int fd, long place) {
+        return new Side(fd, thread.process.fds.get(fd), place);
     }
 
-    private Result copy(LinuxThread thread, Side from, Side to, long most, boolean doesNotWait) {
+    private Result copy(LinuxThread thread, Side from, Side to, long most, boolean dontWait) {
         long size = Math.min(most, Iovec.MAX_RW_COUNT);
         if (from.in == null && to.in == null) {
             long there = Math.min(size, left(thread, from));
-            return access.beforeWrite(thread, to.descriptor, position(thread, to), there, 0);
+            return access.beforeWrite(thread, to.fd, position(thread, to), there, 0);
         }
         boolean takesAll = from.in == null && thread.call == SystemCall.SENDFILE;
         while (thread.transferred < size) {
@@ -74,7 +74,7 @@ final class CopyCalls {
             Result moved =
                     to.in == null
                             ? toFile(thread, from, to, part)
-                            : toDescription(thread, from, to.in, part, doesNotWait);
+                            : toDescription(thread, from, to.in, part, dontWait);
             if (!(moved instanceof Value(long count)) || count == 0) {
                 return moved == BLOCKED ? BLOCKED : thread.transferredOr(moved);
             }
@@ -87,9 +87,9 @@ final class CopyCalls {
     }
 
     private Result toDescription(
-            LinuxThread thread, Side from, Description to, int size, boolean doesNotWait) {
+            LinuxThread thread, Side from, FileDescription to, int size, boolean dontWait) {
         if ((to.ready() & (POLLOUT | POLLERR)) == 0) {
-            return BlockingIo.awaitWritable(thread, to, doesNotWait);
+            return BlockingIo.awaitWritable(thread, to, dontWait);
         }
         int part = Math.min(size, Math.max(1, to.room()));
         Result read =
@@ -97,7 +97,7 @@ final class CopyCalls {
                         ? transfer(thread, from, SystemCall.READ, SystemCall.PREAD64, part)
                         : read(from.in, part);
         if (read == BLOCKED && from.in != null) {
-            return BlockingIo.awaitReadable(thread, from.in, doesNotWait);
+            return BlockingIo.awaitReadable(thread, from.in, dontWait);
         }
         return read instanceof Value(long count) && count > 0
                 ? to.writeBytes(BYTES.bytes((int) count))
@@ -105,13 +105,13 @@ final class CopyCalls {
     }
 
     private Result toFile(LinuxThread thread, Side from, Side to, int size) {
-        Description in = Objects.requireNonNull(from.in);
+        FileDescription in = Objects.requireNonNull(from.in);
         if (in.available() == 0) {
             Result end = read(in, 1);
             return end == BLOCKED ? BlockingIo.awaitReadable(thread, in, false) : end;
         }
         int part = Math.min(size, in.available());
-        Result answer = access.beforeWrite(thread, to.descriptor, position(thread, to), part, 0);
+        Result answer = access.beforeWrite(thread, to.fd, position(thread, to), part, 0);
         if (answer != BY_KERNEL) {
             return answer;
         }
@@ -119,7 +119,7 @@ final class CopyCalls {
         return transfer(thread, to, SystemCall.WRITE, SystemCall.PWRITE64, read.raw());
     }
 
-    private static Result read(Description in, int size) {
+    private static Result read(FileDescription in, int size) {
         return in.read(HERE, List.of(new Iovec(BYTES.address, size)));
     }
 
@@ -129,7 +129,7 @@ final class CopyCalls {
     /// @param callAt the same call with a position
     private static Result transfer(
             LinuxThread thread, Side side, SystemCall call, SystemCall callAt, long size) {
-        int file = Linux.copy(thread.process.handle, side.descriptor);
+        int file = Linux.pidfdGetfd(thread.process.pidfd, side.fd);
         if (file < 0) {
             return EBADF;
         }
@@ -139,7 +139,7 @@ final class CopyCalls {
                         ? Linux.call(call, file, BYTES.address, size)
                         : Linux.call(callAt, file, BYTES.address, size, at);
         Linux.close(file);
-        moves(thread, side, moved);
+        advance(thread, side, moved);
         return Result.ofRaw(moved);
     }
 
@@ -148,7 +148,7 @@ final class CopyCalls {
         return side.place == 0 ? -1 : thread.memory().i64(side.place);
     }
 
-    private static void moves(LinuxThread thread, Side side, long bytes) {
+    private static void advance(LinuxThread thread, Side side, long bytes) {
         if (side.place != 0 && bytes > 0) {
             thread.memory().putLongs(side.place, position(thread, side) + bytes);
         }
@@ -156,7 +156,7 @@ final class CopyCalls {
 
     /// How much of a file is behind the position.
     private static long left(LinuxThread thread, Side from) {
-        int file = Linux.copy(thread.process.handle, from.descriptor);
+        int file = Linux.pidfdGetfd(thread.process.pidfd, from.fd);
         if (file < 0) {
             return 0;
         }

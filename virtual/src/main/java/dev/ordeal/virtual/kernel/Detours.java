@@ -57,13 +57,13 @@ final class Detours {
         this.places = places;
     }
 
-    /// For a program that has been loaded, and that the [Tracer] holds; null if it gets none.
-    static @Nullable Detours of(LinuxProcess process, Map<Integer, Long> facts) {
-        long entry = facts.getOrDefault(AT_ENTRY, 0L);
-        for (MemoryMap.Region region : MemoryMap.of(process.id)) {
+    /// For a program that has been loaded, and that the [Ptrace] holds; null if it gets none.
+    static @Nullable Detours of(LinuxProcess process, Map<Integer, Long> auxv) {
+        long entry = auxv.getOrDefault(AT_ENTRY, 0L);
+        for (MemoryMap.Region region : MemoryMap.of(process.hostPid)) {
             if (region.isCode() && region.overlaps(entry, entry + 1)) {
                 List<Place> places = Code.of(process, region).calls();
-                int room = places.isEmpty() ? 0 : room(process.memory, facts);
+                int room = places.isEmpty() ? 0 : room(process.memory, auxv);
                 return places.isEmpty() || room < places.size() * DETOUR_BYTES
                         ? null
                         : new Detours(process, region.from(), region.to() - room, places);
@@ -86,10 +86,10 @@ final class Detours {
     }
 
     /// How many bytes follow the code in its last page; 0 if there is code in several parts.
-    private static int room(Memory memory, Map<Integer, Long> facts) {
-        int count = facts.getOrDefault(AT_PHNUM, 0L).intValue();
+    private static int room(Memory memory, Map<Integer, Long> auxv) {
+        int count = auxv.getOrDefault(AT_PHNUM, 0L).intValue();
         ByteBuffer headers =
-                memory.structure(facts.getOrDefault(AT_PHDR, 0L), count * Elf64Phdr.SIZE);
+                memory.structure(auxv.getOrDefault(AT_PHDR, 0L), count * Elf64Phdr.SIZE);
         List<Long> ends = new ArrayList<>();
         for (int at = 0; at < headers.limit(); at += Elf64Phdr.SIZE) {
             if (headers.getInt(at) == PT_LOAD

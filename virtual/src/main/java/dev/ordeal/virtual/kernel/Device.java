@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// A device of the machine's [dev.ordeal.virtual.world.Equipment]. An answer is read whole or not at all.
-final class Device extends Description {
+final class Device extends FileDescription {
     private static final byte[] NOTHING = {};
 
     private final UnaryOperator<byte[]> answers;

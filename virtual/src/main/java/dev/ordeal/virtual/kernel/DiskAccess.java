@@ -37,24 +37,24 @@ final class DiskAccess {
 
     /// A slow disk takes longer for each write and each sync.
     boolean mustWait(LinuxThread thread, long nanos) {
-        if (nanos == 0 || thread.isLate()) {
+        if (nanos == 0 || thread.hasTimedOut()) {
             return false;
         }
         thread.waitsForDisk = true;
-        thread.waitsUntil(program.nanos() + nanos);
+        thread.setDeadline(program.nanos() + nanos);
         return true;
     }
 
     /// The file behind one of the kernel's descriptors; null if it is on no disk of the machine.
-    @Nullable OpenFile file(LinuxProcess process, int descriptor) {
-        Descriptors descriptors = process.descriptors;
-        if (descriptors.knowsFile(descriptor)) {
-            return descriptors.file(descriptor);
+    @Nullable OpenFile file(LinuxProcess process, int fd) {
+        FdTable descriptors = process.fds;
+        if (descriptors.knowsFile(fd)) {
+            return descriptors.file(fd);
         }
         OpenFile file = null;
-        int copy = Linux.copy(process.handle, descriptor);
+        int copy = Linux.pidfdGetfd(process.pidfd, fd);
         if (copy >= 0) {
-            String name = Linux.target("/proc/" + process.id + "/fd/" + descriptor);
+            String name = Linux.readlink("/proc/" + process.hostPid + "/fd/" + fd);
             Path path =
                     program.paths.isOnDisk(name)
                             ? program.paths.onDisk(name)
@@ -64,7 +64,7 @@ final class DiskAccess {
             }
             Linux.close(copy);
         }
-        descriptors.file(descriptor, file);
+        descriptors.file(fd, file);
         return file;
     }
 
@@ -81,8 +81,8 @@ final class DiskAccess {
     /// @param at where it writes; negative: at the position of the descriptor
     /// @param flags as `pwritev2` has them
     /// @return `BY_KERNEL` if it may
-    Result beforeWrite(LinuxThread thread, int descriptor, long at, long size, int flags) {
-        OpenFile file = file(thread.process, descriptor);
+    Result beforeWrite(LinuxThread thread, int fd, long at, long size, int flags) {
+        OpenFile file = file(thread.process, fd);
         if (file == null) {
             return BY_KERNEL;
         }
@@ -92,24 +92,24 @@ final class DiskAccess {
                 return BLOCKED;
             }
             boolean appends = file.appends() || (flags & RWF_APPEND) != 0;
-            long from = at >= 0 && !appends ? at : position(thread.process, descriptor, appends);
+            long from = at >= 0 && !appends ? at : position(thread.process, fd, appends);
             ErrorCode error = program.disk.writeError(file.disk(), from + size);
             if (error != null) {
                 return Errno.of(error);
             }
             if (syncs) {
-                program.disk.writesThrough(file.disk(), from, from + size);
+                program.disk.beforeSyncedWrite(file.disk(), from, from + size);
             } else {
-                program.disk.changes(file.disk(), from, from + size);
+                program.disk.beforeWrite(file.disk(), from, from + size);
             }
         }
-        view.changed(file.inode(), program.time(CLOCK_REALTIME));
+        view.touch(file.inode(), program.time(CLOCK_REALTIME));
         return BY_KERNEL;
     }
 
     /// Where a descriptor is, or where its file ends.
-    static long position(LinuxProcess process, int descriptor, boolean atEnd) {
-        int copy = Linux.copy(process.handle, descriptor);
+    static long position(LinuxProcess process, int fd, boolean atEnd) {
+        int copy = Linux.pidfdGetfd(process.pidfd, fd);
         long position =
                 atEnd ? FileView.size(copy) : Linux.call(SystemCall.LSEEK, copy, 0, SEEK_CUR);
         Linux.close(copy);
@@ -117,7 +117,7 @@ final class DiskAccess {
     }
 
     List<MemoryMap.Region> sharedFiles(LinuxProcess process) {
-        return MemoryMap.of(process.id).stream()
+        return MemoryMap.of(process.hostPid).stream()
                 .filter(each -> each.isShared() && program.paths.isOnDisk(each.path()))
                 .toList();
     }

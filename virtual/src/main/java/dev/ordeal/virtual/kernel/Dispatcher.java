@@ -37,7 +37,7 @@ final class Dispatcher {
                     new ClockCalls(program),
                     new MessageCalls(program),
                     new SocketCalls(program),
-                    new DescriptorCalls(program),
+                    new FdCalls(program),
                     new OpenCalls(program, names),
                     names,
                     new StatCalls(program),
@@ -78,7 +78,7 @@ final class Dispatcher {
             Result result =
                     Handler.of(thread.call, row.handlers()).call(instance(row.handlers()), thread);
             if (row.cost() == Cost.DISK) {
-                program.passes(DiskAccess.NANOS);
+                program.advanceClock(DiskAccess.NANOS);
             }
             return result;
         } catch (InvalidPathException e) {

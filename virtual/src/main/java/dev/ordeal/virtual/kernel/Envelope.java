@@ -11,23 +11,23 @@ import java.util.List;
 final class Envelope {
     /// A control message, such as descriptors or the address at which a packet arrived.
     @SuppressWarnings("ArrayRecordComponent") // It is read once, and never compared.
-    record Note(int level, int type, byte[] data) {
+    record Cmsg(int level, int type, byte[] data) {
 
-        /// The notes that a program sends.
-        static List<Note> all(ByteBuffer control) {
-            List<Note> notes = new ArrayList<>();
+        /// The control messages that a program sends.
+        static List<Cmsg> all(ByteBuffer control) {
+            List<Cmsg> cmsgs = new ArrayList<>();
             for (int at = 0; at + Cmsghdr.SIZE <= control.limit(); ) {
                 int end = at + Math.clamp(control.getLong(at), Cmsghdr.SIZE, control.limit() - at);
                 byte[] data = new byte[end - at - Cmsghdr.SIZE];
                 control.get(at + Cmsghdr.SIZE, data);
-                notes.add(
-                        new Note(
+                cmsgs.add(
+                        new Cmsg(
                                 control.getInt(at + Cmsghdr.CMSG_LEVEL),
                                 control.getInt(at + Cmsghdr.CMSG_TYPE),
                                 data));
                 at = aligned(end);
             }
-            return notes;
+            return cmsgs;
         }
 
         boolean is(int level, int type) {
@@ -45,16 +45,16 @@ final class Envelope {
     /// The size of the packet, of which the program may have got less; 0 for a stream.
     int packetSize;
 
-    final List<Note> notes = new ArrayList<>(0);
+    final List<Cmsg> cmsgs = new ArrayList<>(0);
 
     private static int aligned(int size) {
         return (size + 7) & ~7;
     }
 
-    /// The notes as a program reads them, cut off where there is no more room.
+    /// The control messages as a program reads them, cut off where there is no more room.
     byte[] control(int room) {
         ByteBuffer control = ByteBuffer.allocate(room).order(ByteOrder.LITTLE_ENDIAN);
-        for (Note each : notes) {
+        for (Cmsg each : cmsgs) {
             if (control.remaining() < Cmsghdr.SIZE) {
                 break;
             }
@@ -66,10 +66,10 @@ final class Envelope {
         return Arrays.copyOf(control.array(), control.position());
     }
 
-    /// How much room all notes need.
+    /// How much room all control messages need.
     int controlSize() {
         int size = 0;
-        for (Note each : notes) {
+        for (Cmsg each : cmsgs) {
             size = aligned(size) + Cmsghdr.SIZE + each.data.length;
         }
         return size;

@@ -40,7 +40,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What files look like on a simulated machine: their times are virtual, the numbers of their inodes and the order of names in a folder
+/// What files look like on a simulated machine: their times are virtual, the numbers of their inodes and the order of names in a directory
 /// the same in each run. Processes that follow each other on the machine share it.
 final class FileView {
     /// @param device the number of the file system, which tells equal numbers of inodes apart
@@ -56,14 +56,14 @@ final class FileView {
     enum Kind {
         MISSING,
         FILE,
-        FOLDER,
-        PIPE,
+        DIRECTORY,
+        FIFO,
         OTHER
     }
 
     private record Times(long changedNanos, long statusNanos) {}
 
-    /// A name in a folder, as `getdents64` has it.
+    /// A name in a directory, as `getdents64` has it.
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares or changes it.
     private record Entry(String name, byte type, Inode inode, byte[] bytes) {}
 
@@ -90,11 +90,11 @@ final class FileView {
         if (Paths.isTooLong(path)) {
             return -ENAMETOOLONG.number;
         }
-        String ofProcess = KernelFiles.real(process, path, follows);
+        String ofProcess = ProcFs.real(process, path, follows);
         if (ofProcess != null) {
             return Linux.open(ofProcess, O_PATH | (follows ? 0 : O_NOFOLLOW));
         }
-        int root = Linux.open("/proc/" + process.id + "/root", O_PATH);
+        int root = Linux.open("/proc/" + process.hostPid + "/root", O_PATH);
         if (root < 0) {
             return root;
         }
@@ -114,46 +114,46 @@ final class FileView {
             if (!EAGAIN.is(found)) {
                 return (int) found;
             }
-            waiting.pause(Linux.ownNumber(), "find " + path);
+            waiting.pause(Linux.getpid(), "find " + path);
         }
     }
 
     /// Whether a descriptor of this supervisor is a plain file.
     static boolean isFile(int file) {
-        return status(file) == 0 && (STATUS.getInt(Stat.ST_MODE) & S_IFMT) == S_IFREG;
+        return stat(file) == 0 && (STATUS.getInt(Stat.ST_MODE) & S_IFMT) == S_IFREG;
     }
 
     /// Which file a descriptor of this supervisor is.
     static Inode inode(int file) {
-        long unused = status(file);
+        long unused = stat(file);
         return new Inode(STATUS.getLong(Stat.ST_DEV), STATUS.getLong(Stat.ST_INO));
     }
 
     static long size(int file) {
-        return status(file) < 0 ? 0 : STATUS.getLong(Stat.ST_SIZE);
+        return stat(file) < 0 ? 0 : STATUS.getLong(Stat.ST_SIZE);
     }
 
     /// Which file a name on the real disk is. A link stands for itself.
     static Inode inode(Path path) {
-        long unused = status(path);
+        long unused = stat(path);
         return new Inode(STATUS.getLong(Stat.ST_DEV), STATUS.getLong(Stat.ST_INO));
     }
 
     static Kind kind(Path path) {
-        if (status(path) < 0) {
+        if (stat(path) < 0) {
             return Kind.MISSING;
         }
         return switch (STATUS.getInt(Stat.ST_MODE) & S_IFMT) {
             case S_IFREG -> Kind.FILE;
-            case S_IFDIR -> Kind.FOLDER;
-            case S_IFIFO -> Kind.PIPE;
+            case S_IFDIR -> Kind.DIRECTORY;
+            case S_IFIFO -> Kind.FIFO;
             default -> Kind.OTHER;
         };
     }
 
     /// Whether a process would open a pipe or a device by a path.
     static boolean isPipeOrDevice(LinuxProcess process, String path) {
-        String real = "/proc/" + process.id + "/root" + path;
+        String real = "/proc/" + process.hostPid + "/root" + path;
         if (Paths.isTooLong(real)
                 || Linux.call(SystemCall.NEWFSTATAT, AT_FDCWD, Linux.path(real), STATUS.address, 0)
                         < 0) {
@@ -163,7 +163,7 @@ final class FileView {
         return kind == S_IFIFO || kind == S_IFCHR || kind == S_IFBLK;
     }
 
-    private static long status(Path path) {
+    private static long stat(Path path) {
         return Linux.call(
                 SystemCall.NEWFSTATAT,
                 AT_FDCWD,
@@ -172,7 +172,7 @@ final class FileView {
                 AT_SYMLINK_NOFOLLOW);
     }
 
-    private static long status(int file) {
+    private static long stat(int file) {
         return Linux.call(
                 SystemCall.NEWFSTATAT, file, Linux.path(""), STATUS.address, AT_EMPTY_PATH);
     }
@@ -182,8 +182,8 @@ final class FileView {
     /// Answers `fstat` and its relatives.
     ///
     /// @param file a descriptor of this supervisor
-    Result status(LinuxProcess process, int file, long to, Origin origin) {
-        long result = status(file);
+    Result stat(LinuxProcess process, int file, long to, Origin origin) {
+        long result = stat(file);
         if (result < 0) {
             return Errno.ofRaw(result);
         }
@@ -207,7 +207,7 @@ final class FileView {
     }
 
     /// Answers `statx`.
-    Result extended(LinuxProcess process, int file, long to, int mask, Origin origin) {
+    Result statx(LinuxProcess process, int file, long to, int mask, Origin origin) {
         long result =
                 Linux.call(
                         SystemCall.STATX,
@@ -243,10 +243,10 @@ final class FileView {
 
     /// Those of `/proc` count the processes of the real machine.
     private static int links(int mode, int real, Origin origin) {
-        return (mode & S_IFMT) == S_IFDIR && KernelFiles.isKernels(origin.path) ? 1 : real;
+        return (mode & S_IFMT) == S_IFDIR && ProcFs.isKernels(origin.path) ? 1 : real;
     }
 
-    /// The size of a folder and the room that a file takes differ between real file systems, and with the moment at which they write.
+    /// The size of a directory and the room that a file takes differ between real file systems, and with the moment at which they write.
     private static void putSize(ByteBuffer status, int mode, int sizeAt, int sectorsAt) {
         long size = (mode & S_IFMT) == S_IFDIR ? BLOCK_BYTES : status.getLong(sizeAt);
         status.putLong(sizeAt, size).putLong(sectorsAt, 8 * Math.ceilDiv(size, BLOCK_BYTES));
@@ -291,12 +291,12 @@ final class FileView {
 
     // What a program changes
 
-    void changed(Inode inode, long now) {
+    void touch(Inode inode, long now) {
         times.put(inode, new Times(now, now));
     }
 
     /// A file has got another name.
-    void linked(Path name) {
+    void addName(Path name) {
         laterNames.put(inode(name), name);
     }
 
@@ -307,7 +307,7 @@ final class FileView {
     }
 
     /// A program has set the time of a file.
-    void sets(Inode inode, long time, long now) {
+    void setMtime(Inode inode, long time, long now) {
         times.put(inode, new Times(time, now));
     }
 
@@ -317,18 +317,18 @@ final class FileView {
         numbers.remove(inode);
     }
 
-    // Names in a folder
+    // Names in a directory
 
     /// Answers `getdents64`, in the order of names.
     ///
-    /// @param descriptor the program's
-    /// @param folder a copy of it, which shares the position
-    Result names(LinuxProcess process, int descriptor, int folder, long to, int room) {
-        int position = (int) Linux.call(SystemCall.LSEEK, folder, 0, SEEK_CUR);
-        int key = process.id * 4096 + descriptor;
+    /// @param fd the program's
+    /// @param directory a copy of it, which shares the position
+    Result getdents(LinuxProcess process, int fd, int directory, long to, int room) {
+        int position = (int) Linux.call(SystemCall.LSEEK, directory, 0, SEEK_CUR);
+        int key = process.hostPid * 4096 + fd;
         List<Entry> entries = listings.get(key);
         if (position == 0 || entries == null) {
-            entries = read(folder);
+            entries = read(directory);
             listings.put(key, entries);
         }
         ByteBuffer out =
@@ -347,7 +347,7 @@ final class FileView {
             out.putLong(number(each.inode)).putLong(position).putShort((short) size).put(each.type);
             out.put(each.bytes).position(from + size);
         }
-        long moved = Linux.call(SystemCall.LSEEK, folder, position, SEEK_SET);
+        long moved = Linux.call(SystemCall.LSEEK, directory, position, SEEK_SET);
         if (moved < 0) {
             return Errno.ofRaw(moved);
         }
@@ -358,12 +358,12 @@ final class FileView {
         return Result.of(out.position());
     }
 
-    private static List<Entry> read(int folder) {
-        long unused = Linux.call(SystemCall.LSEEK, folder, 0, SEEK_SET);
-        long device = inode(folder).device;
+    private static List<Entry> read(int directory) {
+        long unused = Linux.call(SystemCall.LSEEK, directory, 0, SEEK_SET);
+        long device = inode(directory).device;
         List<Entry> entries = new ArrayList<>();
         long size;
-        while ((size = Linux.call(SystemCall.GETDENTS64, folder, NAMES.address, NAMES.size()))
+        while ((size = Linux.call(SystemCall.GETDENTS64, directory, NAMES.address, NAMES.size()))
                 > 0) {
             ByteBuffer part =
                     ByteBuffer.wrap(NAMES.bytes((int) size)).order(ByteOrder.LITTLE_ENDIAN);

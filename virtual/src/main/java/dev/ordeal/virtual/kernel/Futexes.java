@@ -64,7 +64,7 @@ final class Futexes {
         Place place() {
             LinuxProcess process = thread.process;
             if (!isPrivate && process.program.processes().areSeveral()) {
-                for (MemoryMap.Region region : MemoryMap.of(process.id)) {
+                for (MemoryMap.Region region : MemoryMap.of(process.hostPid)) {
                     if (region.isShared() && region.overlaps(address, address + 1)) {
                         return new Place(region.file(), region.inFile(address));
                     }
@@ -135,7 +135,7 @@ final class Futexes {
         if (thread.isWoken()) {
             return OK;
         }
-        if (!thread.isLate()) {
+        if (!thread.hasTimedOut()) {
             return BLOCKED;
         }
         waiting.values().forEach(queue -> queue.removeIf(waiter -> waiter.thread() == thread));
@@ -147,7 +147,7 @@ final class Futexes {
     }
 
     private Result enqueue(Word word, int expected, int bits, long deadline) {
-        word.thread.waitsUntil(deadline);
+        word.thread.setDeadline(deadline);
         waiting.computeIfAbsent(word.place(), each -> new ArrayDeque<>())
                 .add(new Waiter(word, word.thread.callsMade(), expected, bits));
         return BLOCKED;
@@ -158,10 +158,10 @@ final class Futexes {
         int value = word.get();
         int owner = value & FUTEX_TID_MASK;
         if (owner == 0) {
-            word.set(word.thread.number() | (value & FUTEX_OWNER_DIED));
+            word.set(word.thread.tid() | (value & FUTEX_OWNER_DIED));
             return OK;
         }
-        return owner == word.thread.number() ? EDEADLK : EAGAIN;
+        return owner == word.thread.tid() ? EDEADLK : EAGAIN;
     }
 
     private Result lockPi(Word word, long deadline) {
@@ -175,7 +175,7 @@ final class Futexes {
 
     /// Gives a lock to whoever has waited longest.
     private Result unlockPi(Word word) {
-        if ((word.get() & FUTEX_TID_MASK) != word.thread.number()) {
+        if ((word.get() & FUTEX_TID_MASK) != word.thread.tid()) {
             return EPERM;
         }
         ArrayDeque<Waiter> queue = waiting.get(word.place());
@@ -185,7 +185,7 @@ final class Futexes {
             next = next.isGone() ? null : next;
         }
         int waiters = queue == null || queue.isEmpty() ? 0 : FUTEX_WAITERS;
-        word.set(next == null ? 0 : next.thread().number() | waiters);
+        word.set(next == null ? 0 : next.thread().tid() | waiters);
         if (next != null) {
             next.thread().wakeForGood();
         }

@@ -10,17 +10,17 @@ import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
 import org.jspecify.annotations.Nullable;
 
-/// Gives a thread its answer, and waits until it stands still again: at its next call, in a loop, or where the [Tracer] holds it.
+/// Gives a thread its answer, and waits until it stands still again: at its next call, in a loop, or where the [Ptrace] holds it.
 final class Handover {
     /// A thread whose calls are all [no steps][Program#isStep] is watched like one that makes none.
     private static final int ASIDES_BETWEEN_LOOKS = 32;
 
     private final Program program;
-    private final Filter filter;
+    private final SeccompNotifier notifier;
 
-    Handover(Program program, Filter filter) {
+    Handover(Program program, SeccompNotifier notifier) {
         this.program = program;
-        this.filter = filter;
+        this.notifier = notifier;
     }
 
     /// Answers a call, and waits for the thread's next one.
@@ -28,31 +28,31 @@ final class Handover {
     /// @return false if it makes none
     boolean resume(LinuxThread thread, Result result) {
         if (result == EPIPE) {
-            program.signals.brokenPipe(thread);
+            program.signals.sendSigpipe(thread);
         }
         answer(thread, result == EPIPE_WITHOUT_SIGNAL ? EPIPE : result);
         boolean hasCalled = awaitCall(thread);
         if (result == BY_KERNEL && !thread.isOver()) {
-            thread.carriedOut();
-            program.machine.looksForNews();
+            thread.runAfterwards();
+            program.machine.pollInotify();
         }
         return hasCalled;
     }
 
     void answer(LinuxThread thread, Result answer) {
-        program.sharedClock.tell();
+        program.sharedClock.publish();
         if (thread.isHeld) {
-            Tracer.interrupt(thread.id);
+            Ptrace.interrupt(thread.hostTid);
         }
         if (thread.isHeld || thread.mayBeSignalled()) {
             awaitSleep(thread);
         }
-        thread.answered();
-        filter.answer(thread.notification, answer);
+        thread.markAnswered();
+        notifier.answer(thread.notification, answer);
         if (thread.isHeld) {
-            Tracer.awaitStop(thread.id);
-            thread.carriedOut();
-            Tracer.letGoWithSignal(thread.id);
+            Ptrace.awaitStop(thread.hostTid);
+            thread.runAfterwards();
+            Ptrace.detachWithSignal(thread.hostTid);
             thread.isHeld = false;
         }
     }
@@ -60,7 +60,7 @@ final class Handover {
     /// A signal wakes a thread in its call for a moment. Older kernels drop an answer that comes just then, and the call is made twice.
     private static void awaitSleep(LinuxThread thread) {
         for (Waiting waiting = new Waiting(); thread.realState() == 'R'; ) {
-            waiting.pause(thread.id, "wait for its answer");
+            waiting.pause(thread.hostTid, "wait for its answer");
         }
     }
 
@@ -68,12 +68,12 @@ final class Handover {
 
     /// Takes a call that is there. If another thread made it than the one that runs, that one gets a turn later.
     private void receive(LinuxThread running) {
-        LinuxThread caller = program.processes().thread(filter.receive());
+        LinuxThread caller = program.processes().thread(notifier.receive());
         if (caller != null) {
-            caller.calls(filter.last(caller.arguments));
+            caller.beginCall(notifier.last(caller.arguments));
             if (!program.isStep(caller.call)) {
-                caller.answered();
-                filter.answer(caller.notification, answerAside(caller));
+                caller.markAnswered();
+                notifier.answer(caller.notification, answerAside(caller));
             } else if (caller != running) {
                 caller.ready();
             }
@@ -92,26 +92,27 @@ final class Handover {
     ///
     /// @return false if its process ended instead, or if it waits for others without a call
     boolean awaitCall(LinuxThread thread) {
-        Silence silence = null; // Nearly all calls come before the first look, and need no clocks.
+        NoSyscallWatchdog watchdog =
+                null; // Nearly all calls come before the first look, and need no clocks.
         for (int looks = 1; !thread.hasCalled(); looks++) {
             int ready =
                     looks % ASIDES_BETWEEN_LOOKS == 0
                             ? 0
-                            : filter.awaits(thread.process.handle, Silence.LOOK_MILLIS);
+                            : notifier.poll(thread.process.pidfd, NoSyscallWatchdog.LOOK_MILLIS);
             if ((ready & 1) != 0) {
                 receive(thread);
             } else if (ready != 0) {
-                program.lives().ended(thread.process);
+                program.lifecycle().reap(thread.process);
                 return false;
             } else {
-                program.checksMemory();
-                silence = silence == null ? new Silence(thread) : silence;
-                silence.lasts();
-                if (silence.maySpin()) {
-                    if (spins(thread, silence)) {
+                program.checkMemory();
+                watchdog = watchdog == null ? new NoSyscallWatchdog(thread) : watchdog;
+                watchdog.tick();
+                if (watchdog.maySpin()) {
+                    if (holdInBusyLoop(thread, watchdog)) {
                         return false;
                     }
-                    silence.computes();
+                    watchdog.postponeLook();
                 }
             }
         }
@@ -125,51 +126,52 @@ final class Handover {
     }
 
     /// Whether a thread waits for another one in a loop without calls. Then the others go on, and it looks again later.
-    private boolean spins(LinuxThread thread, Silence silence) {
-        if (!Tracer.seize(thread.id)) {
+    private boolean holdInBusyLoop(LinuxThread thread, NoSyscallWatchdog watchdog) {
+        if (!Ptrace.seize(thread.hostTid)) {
             return false;
         }
         // A call that it makes meanwhile is not taken. Then the kernel stops it there, and lets it
         // make the call again, so that this look changes nothing in the run.
-        Tracer.interrupt(thread.id);
-        for (Waiting waiting = new Waiting(); !Tracer.hasStopped(thread.id); ) {
-            waiting.pause(thread.id, "stop");
+        Ptrace.interrupt(thread.hostTid);
+        for (Waiting waiting = new Waiting(); !Ptrace.hasStopped(thread.hostTid); ) {
+            waiting.pause(thread.hostTid, "stop");
             if (thread.process.hasEnded(0)) {
                 return false;
             }
         }
         boolean isInLoop =
-                Tracer.stoppedAtEvent()
-                        && Registers.get(thread.id, Registers.CALL) < 0
-                        && (silence.isLong() || Spin.pauses(thread));
-        Spin spin = isInLoop ? Spin.of(thread, silence.isVeryLong()) : null;
-        if (spin == null) {
-            Tracer.letGoWithSignal(thread.id);
+                Ptrace.stoppedAtEvent()
+                        && Registers.get(thread.hostTid, Registers.CALL) < 0
+                        && (watchdog.isLong() || BusyLoop.pauses(thread));
+        BusyLoop loop = isInLoop ? BusyLoop.of(thread, watchdog.mayHoldCountingLoop()) : null;
+        if (loop == null) {
+            Ptrace.detachWithSignal(thread.hostTid);
             return false;
         }
-        if (spin.kind == Spin.Kind.COUNTS) {
-            thread.countingSpins++;
-            program.says(
+        if (loop.kind == BusyLoop.Kind.COUNTS) {
+            thread.countingLoops++;
+            program.log(
                     thread
                             + " loops without a system call, so others go on. What it counts meanwhile may differ between runs");
         }
-        thread.spin = spin;
-        thread.looksAgainIn(spin.pauseNanos());
+        thread.busyLoop = loop;
+        thread.retryIn(loop.pauseNanos());
         return true;
     }
 
     /// Lets a thread look once more whether it can leave its loop.
-    void looksAgain(LinuxThread thread, Spin spin) {
+    void stepBusyLoop(LinuxThread thread, BusyLoop loop) {
         if (thread.isToBePreempted) {
             thread.isToBePreempted = false;
-            long unused = Linux.call(SystemCall.TGKILL, thread.process.id, thread.id, SIGURG);
+            long unused =
+                    Linux.call(SystemCall.TGKILL, thread.process.hostPid, thread.hostTid, SIGURG);
         }
-        if (spin.goesRound(thread)) {
-            thread.looksAgainIn(spin.pauseNanos());
+        if (loop.goesRound(thread)) {
+            thread.retryIn(loop.pauseNanos());
             return;
         }
-        thread.spin = null;
-        Tracer.letGoWithSignal(thread.id);
+        thread.busyLoop = null;
+        Ptrace.detachWithSignal(thread.hostTid);
         awaitTurn(thread);
     }
 
@@ -177,23 +179,23 @@ final class Handover {
     ///
     /// @param stops the number that the thread has then
     /// @return false if the call failed, so that the thread made another one, or ended
-    boolean holds(LinuxThread thread, int stops) {
-        if (!thread.isHeld && !Tracer.seize(thread.id)) {
+    boolean holdAtEvent(LinuxThread thread, int stops) {
+        if (!thread.isHeld && !Ptrace.seize(thread.hostTid)) {
             throw new IllegalStateException("cannot hold " + thread);
         }
         thread.isHeld = false;
         answer(thread, BY_KERNEL);
         for (Waiting waiting = new Waiting(); ; ) {
-            if (Tracer.hasStopped(stops)) {
-                if (Tracer.stoppedAtEvent()) {
+            if (Ptrace.hasStopped(stops)) {
+                if (Ptrace.stoppedAtEvent()) {
                     return true;
                 }
-                Tracer.letGoWithSignal(stops); // A signal came first, so the call failed.
+                Ptrace.detachWithSignal(stops); // A signal came first, so the call failed.
                 boolean unused = awaitCall(thread);
                 return false;
             }
-            waiting.pause(thread.id, "finish " + thread.call);
-            int ready = filter.awaits(thread.process.handle, 0);
+            waiting.pause(thread.hostTid, "finish " + thread.call);
+            int ready = notifier.poll(thread.process.pidfd, 0);
             if ((ready & 1) != 0) {
                 receive(thread);
                 if (thread.hasCalled()) {
@@ -201,7 +203,7 @@ final class Handover {
                     return false;
                 }
             } else if (ready != 0) {
-                program.lives().ended(thread.process);
+                program.lifecycle().reap(thread.process);
                 return false;
             }
         }

@@ -19,7 +19,7 @@ final class Interruption {
 
             return BLOCKED;
         }
-        SignalState state = SignalState.of(thread.process.id, thread.id);
+        SignalState state = SignalState.of(thread.process.hostPid, thread.hostTid);
         if (state.pending() == 0) {
             thread.signalsSeen = thread.process.signalsSent;
             return BLOCKED;
@@ -58,11 +58,11 @@ final class Interruption {
             LinuxThread preferred =
                     signal == SIGCHLD && process.lastMaker != null
                             ? process.lastMaker
-                            : process.threads.get(process.id);
+                            : process.threads.get(process.hostPid);
             if (preferred == thread
                     || preferred == null
                     || preferred.isOver()
-                    || (SignalState.of(process.id, preferred.id).blocked() & bit) != 0) {
+                    || (SignalState.of(process.hostPid, preferred.hostTid).blocked() & bit) != 0) {
                 return true;
             }
         }

@@ -19,21 +19,21 @@ final class IoCalls {
     }
 
     public Result read(LinuxThread thread, int fd, long buf, long count) {
-        Description description = thread.process.descriptors.get(fd);
+        FileDescription description = thread.process.fds.get(fd);
         return description == null
                 ? BY_KERNEL
                 : BlockingIo.read(thread, description, BlockingIo.part(Iovec.single(buf, count)));
     }
 
     public Result readv(LinuxThread thread, int fd, long iov, int iovcnt) {
-        Description description = thread.process.descriptors.get(fd);
+        FileDescription description = thread.process.fds.get(fd);
         return description == null
                 ? BY_KERNEL
-                : BlockingIo.read(thread, description, thread.memory().pieces(iov, iovcnt));
+                : BlockingIo.read(thread, description, thread.memory().iovecs(iov, iovcnt));
     }
 
     public Result preadv(LinuxThread thread, int fd) {
-        return thread.process.descriptors.get(fd) == null ? BY_KERNEL : ESPIPE;
+        return thread.process.fds.get(fd) == null ? BY_KERNEL : ESPIPE;
     }
 
     public Result preadv2(LinuxThread thread, int fd) {
@@ -45,7 +45,7 @@ final class IoCalls {
     }
 
     public Result writev(LinuxThread thread, int fd, long iov, int iovcnt) {
-        return writeAtPosition(thread, fd, thread.memory().pieces(iov, iovcnt));
+        return writeAtPosition(thread, fd, thread.memory().iovecs(iov, iovcnt));
     }
 
     public Result pwrite64(LinuxThread thread, int fd, long buf, long count, long offset) {
@@ -64,22 +64,22 @@ final class IoCalls {
             long offset,
             long offsetHigh,
             int flags) {
-        return writeFile(thread, fd, thread.memory().pieces(iov, iovcnt), offset, flags);
+        return writeFile(thread, fd, thread.memory().iovecs(iov, iovcnt), offset, flags);
     }
 
     private Result writeAtPosition(LinuxThread thread, int fd, List<Iovec> from) {
-        Description description = thread.process.descriptors.get(fd);
+        FileDescription description = thread.process.fds.get(fd);
         return description == null
                 ? writeFile(thread, fd, from, -1, 0)
                 : BlockingIo.write(thread, description, from, false);
     }
 
     private Result writeFile(LinuxThread thread, int fd, List<Iovec> from, long offset, int flags) {
-        if (thread.process.descriptors.get(fd) != null) {
+        if (thread.process.fds.get(fd) != null) {
             return ESPIPE;
         }
         Result result = access.beforeWrite(thread, fd, offset, Memory.size(from), flags);
-        program.passes(DiskAccess.NANOS);
+        program.advanceClock(DiskAccess.NANOS);
         return result;
     }
 }

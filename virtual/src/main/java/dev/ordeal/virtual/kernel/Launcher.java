@@ -51,7 +51,7 @@ final class Launcher {
     }
 
     /// To be called outside of a simulation, where files are real.
-    static void begins() {}
+    static void load() {}
 
     static byte[] resource(String name) {
         try (InputStream in = Launcher.class.getResourceAsStream(name)) {
@@ -66,11 +66,11 @@ final class Launcher {
 
     static Launcher start(List<String> arguments, Map<String, String> environment)
             throws IOException {
-        keepsExitCodes();
+        keepExitCodes();
         int[] pipe = Linux.pipe();
         long unused = Linux.call(SystemCall.FCNTL, pipe[1], F_SETFD, 0); // It is inherited.
         List<String> command = new ArrayList<>();
-        command.addAll(List.of(PROGRAM, "-s", "" + Linux.ownNumber(), "-e", "" + pipe[1]));
+        command.addAll(List.of(PROGRAM, "-s", "" + Linux.getpid(), "-e", "" + pipe[1]));
         command.addAll(arguments);
         List<String> variables = new ArrayList<>();
         environment.forEach((name, value) -> variables.add(name + "=" + value));
@@ -85,7 +85,7 @@ final class Launcher {
     }
 
     /// Whoever started this JVM may have told it to ignore the ends of its children. Then the kernel would drop their exit codes.
-    private static void keepsExitCodes() {
+    private static void keepExitCodes() {
         long unused = Linux.call(SystemCall.RT_SIGACTION, SIGCHLD, 0, ACTION.address, 8);
         if (ACTION.getLong(0) == SIG_IGN) {
             ACTION.clear();

@@ -164,7 +164,7 @@ final class Linux {
     }
 
     /// When a file was last changed in any way, in nanoseconds; 0 if there is none.
-    static long changed(String path) {
+    static long ctimeNanos(String path) {
         long failure = call(SystemCall.NEWFSTATAT, AT_FDCWD, path(path), SMALL.address, 0);
         return failure < 0
                 ? 0
@@ -201,12 +201,12 @@ final class Linux {
     }
 
     /// Where a symbolic link points to; empty if there is none.
-    static String target(String link) {
+    static String readlink(String link) {
         long size = call(SystemCall.READLINK, path(link), SMALL.address, PATH_MAX);
         return size < 0 ? "" : new String(SMALL.bytes((int) size), StandardCharsets.UTF_8);
     }
 
-    static boolean isEmptyFolder(String path) {
+    static boolean isEmptyDirectory(String path) {
         int folder = open(path, O_DIRECTORY);
         if (folder < 0) {
             return false;
@@ -217,13 +217,13 @@ final class Linux {
         return size <= 48;
     }
 
-    /// Makes the file by which a local socket is found.
+    /// Makes the file by which a Unix socket is found.
     static long makeSocket(String path) {
         return call(SystemCall.MKNOD, path(path), S_IFSOCK | 0755, 0);
     }
 
     /// A descriptor of a new file in memory, at its beginning.
-    static int inMemory(byte[] bytes) {
+    static int memfd(byte[] bytes) {
         int file = (int) call(SystemCall.MEMFD_CREATE, path("ordeal"), MFD_CLOEXEC, 0);
         for (int done = 0; done < bytes.length; ) {
             int size = Math.min(SMALL.size(), bytes.length - done);
@@ -242,10 +242,10 @@ final class Linux {
     ///
     /// @return a path that can be started as long as this process lives
     static String program(byte[] bytes) {
-        return "/proc/" + ownNumber() + "/fd/" + inMemory(bytes);
+        return "/proc/" + getpid() + "/fd/" + memfd(bytes);
     }
 
-    static int ownNumber() {
+    static int getpid() {
         return (int) call(SystemCall.GETPID, 0, 0, 0);
     }
 
@@ -269,17 +269,17 @@ final class Linux {
     // Descriptors
 
     /// A descriptor by which the end of a process can be awaited; negative if it is gone.
-    static int process(int number) {
+    static int pidfdOpen(int number) {
         return (int) call(SystemCall.PIDFD_OPEN, number, 0, 0);
     }
 
-    static int mostDescriptors(int process) {
+    static int rlimitNofile(int process) {
         long failure = call(SystemCall.PRLIMIT64, process, RLIMIT_NOFILE, 0, SMALL.address);
         return failure < 0 ? Integer.MAX_VALUE : SMALL.getInt(0);
     }
 
     /// A copy of another process's descriptor; negative if it has none.
-    static int copy(int process, int descriptor) {
+    static int pidfdGetfd(int process, int descriptor) {
         return (int) call(SystemCall.PIDFD_GETFD, process, descriptor, 0);
     }
 
@@ -300,13 +300,13 @@ final class Linux {
     }
 
     /// A descriptor from which these signals are read, by whichever process reads.
-    static int signals(long wanted) {
+    static int signalfd(long wanted) {
         SMALL.putLong(0, wanted);
         return (int) call(SystemCall.SIGNALFD4, -1, SMALL.address, 8, O_CLOEXEC | O_NONBLOCK);
     }
 
     /// A descriptor that tells of changed files, and never waits.
-    static int newsOfFiles() {
+    static int inotifyInit() {
         return (int) call(SystemCall.INOTIFY_INIT1, O_NONBLOCK | O_CLOEXEC, 0, 0);
     }
 
@@ -326,7 +326,7 @@ final class Linux {
 
     /// Lets a program go on that waits for this processor. A thread that was just answered mostly does, so that a loop without this
     /// call would wait for it until the end of its time slice.
-    static void giveWay() {
+    static void schedYield() {
         long unused = call(SystemCall.SCHED_YIELD, 0, 0, 0);
     }
 

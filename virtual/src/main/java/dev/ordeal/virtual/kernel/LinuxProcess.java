@@ -22,25 +22,25 @@ final class LinuxProcess {
     @Nullable LinuxProcess parent;
 
     /// Its number, as the supervisor sees it.
-    final int id;
+    final int hostPid;
 
     /// Its number, as the program sees it.
-    final int number;
+    final int pid;
 
     /// By which its end is awaited.
-    final int handle;
+    final int pidfd;
 
     final Memory memory;
     final Map<Integer, LinuxThread> threads = new LinkedHashMap<>();
     int threadsBegun;
-    final List<Alarm> timers = new ArrayList<>();
-    Descriptors descriptors;
+    final List<IntervalTimer> timers = new ArrayList<>();
+    FdTable fds;
 
     /// Says which processes mean the same by an address.
     long space;
 
     /// The thread of its parent that waits until it starts another program, or ends (`vfork`).
-    @Nullable LinuxThread borrowedFrom;
+    @Nullable LinuxThread vforkParent;
 
     /// Its first thread, if that has asked to end before the others.
     @Nullable LinuxThread retired;
@@ -51,7 +51,7 @@ final class LinuxProcess {
     /// Null unless its program has [Detours].
     @Nullable Batch batch;
 
-    GoMonitor monitor = new GoMonitor(this);
+    GoSysmon sysmon = new GoSysmon(this);
 
     /// How often it may have been sent a signal. Its waiting threads have to look each time.
     long signalsSent;
@@ -62,7 +62,7 @@ final class LinuxProcess {
     long childrensNanos;
 
     boolean over;
-    @Nullable Alarm alarm;
+    @Nullable IntervalTimer alarm;
 
     /// The regions of code that [Preparation] has seen.
     final Set<Long> scanned = new HashSet<>();
@@ -70,24 +70,20 @@ final class LinuxProcess {
     /// Covers where it shares memory with files of the disk; null if that has to be looked up.
     @Nullable List<MemoryMap.Region> sharedFiles;
 
-    private @Nullable Users users;
-    private @Nullable Users groups;
+    private @Nullable IdMap users;
+    private @Nullable IdMap groups;
     private int memoryFile = -1;
 
     LinuxProcess(
-            Program program,
-            @Nullable LinuxProcess parent,
-            int id,
-            long space,
-            Descriptors descriptors) {
+            Program program, @Nullable LinuxProcess parent, int hostPid, long space, FdTable fds) {
         this.program = program;
         this.parent = parent;
-        this.id = id;
+        this.hostPid = hostPid;
         this.space = space;
-        this.descriptors = descriptors;
-        memory = new Memory(id);
-        handle = Linux.process(id);
-        number = innerNumber(id, id);
+        this.fds = fds;
+        memory = new Memory(hostPid);
+        pidfd = Linux.pidfdOpen(hostPid);
+        pid = innerNumber(hostPid, hostPid);
     }
 
     /// The number of a thread in its own namespace.
@@ -98,24 +94,24 @@ final class LinuxProcess {
     /// Its thread that the program knows by this number.
     @Nullable LinuxThread thread(int number) {
         return threads.values().stream()
-                .filter(each -> each.number() == number)
+                .filter(each -> each.tid() == number)
                 .findFirst()
                 .orElse(null);
     }
 
     /// The number of its group of processes, as the program sees it.
-    int group() {
-        return innermost("/proc/" + id, "NSpgid:", -1);
+    int pgid() {
+        return innermost("/proc/" + hostPid, "NSpgid:", -1);
     }
 
     /// Its parent for the kernel, as the supervisor sees it.
     int parentId() {
-        return innermost("/proc/" + id, "PPid:", -1);
+        return innermost("/proc/" + hostPid, "PPid:", -1);
     }
 
     /// The last number of a line in the status of a process or thread.
-    private static int innermost(String folder, String name, int otherwise) {
-        String status = Linux.text(folder + "/status");
+    private static int innermost(String directory, String name, int otherwise) {
+        String status = Linux.text(directory + "/status");
         int line = status.indexOf(name);
         if (line < 0) {
             return otherwise;
@@ -124,43 +120,42 @@ final class LinuxProcess {
         return Integer.parseInt(status.substring(status.lastIndexOf('\t', end) + 1, end).trim());
     }
 
-    boolean hasOpen(int descriptor) {
-        return descriptors.get(descriptor) != null
-                || !Linux.target("/proc/" + id + "/fd/" + descriptor).isEmpty();
+    boolean hasOpen(int fd) {
+        return fds.get(fd) != null || !Linux.readlink("/proc/" + hostPid + "/fd/" + fd).isEmpty();
     }
 
     /// The lowest descriptor that it does not use, from one on.
-    int freeDescriptor(int least) {
-        int descriptor = least;
-        while (hasOpen(descriptor)) {
-            descriptor++;
+    int freeFd(int least) {
+        int fd = least;
+        while (hasOpen(fd)) {
+            fd++;
         }
-        return descriptor;
+        return fd;
     }
 
     /// Whether its limit allows so many more descriptors. It is looked from above, where mostly all are free.
     boolean hasRoomFor(int count) {
         int free = 0;
-        for (int each = Linux.mostDescriptors(id) - 1; each >= 0 && free < count; each--) {
+        for (int each = Linux.rlimitNofile(hostPid) - 1; each >= 0 && free < count; each--) {
             free += hasOpen(each) ? 0 : 1;
         }
         return free == count;
     }
 
     /// How it sees users.
-    Users users() {
-        Users seen = users == null ? Users.of(id, "uid") : users;
+    IdMap users() {
+        IdMap seen = users == null ? IdMap.of(hostPid, "uid") : users;
         users = seen;
         return seen;
     }
 
-    Users groups() {
-        Users seen = groups == null ? Users.of(id, "gid") : groups;
+    IdMap groups() {
+        IdMap seen = groups == null ? IdMap.of(hostPid, "gid") : groups;
         groups = seen;
         return seen;
     }
 
-    void entersNamespace() {
+    void forgetIdMaps() {
         users = null;
         groups = null;
     }
@@ -168,7 +163,7 @@ final class LinuxProcess {
     /// Its memory as a file, by which also code can be written.
     int memoryFile() {
         if (memoryFile < 0) {
-            memoryFile = Linux.open("/proc/" + id + "/mem", O_RDWR);
+            memoryFile = Linux.open("/proc/" + hostPid + "/mem", O_RDWR);
         }
         return memoryFile;
     }
@@ -182,14 +177,14 @@ final class LinuxProcess {
 
     /// The memory that it really takes, without what it shares.
     long residentBytes() {
-        String[] pages = Linux.text("/proc/" + id + "/statm").split(" ", 4);
+        String[] pages = Linux.text("/proc/" + hostPid + "/statm").split(" ", 4);
         return pages.length < 4
                 ? 0
                 : (Long.parseLong(pages[1]) - Long.parseLong(pages[2])) * PAGE_BYTES;
     }
 
     boolean hasEnded(int milliseconds) {
-        return Linux.readable(handle, handle, milliseconds) != 0;
+        return Linux.readable(pidfd, pidfd, milliseconds) != 0;
     }
 
     /// Waits for the end of a process that cannot go on.
@@ -199,59 +194,59 @@ final class LinuxProcess {
             if (Linux.clock(CLOCK_MONOTONIC) - begun > LONGEST_END) {
                 throw new IllegalStateException(this + " does not end");
             }
-            releasesThreads();
+            reapThreads();
         } while (!hasEnded(10));
-        releasesThreads();
+        reapThreads();
     }
 
-    /// A thread that ends while the [Tracer] has it stays until the tracer takes note, and so does its process.
-    private void releasesThreads() {
+    /// A thread that ends while the [Ptrace] has it stays until the tracer takes note, and so does its process.
+    private void reapThreads() {
         for (LinuxThread each : threads.values()) {
-            boolean unused = Tracer.hasStopped(each.id);
+            boolean unused = Ptrace.hasStopped(each.hostTid);
         }
     }
 
     /// It has another program now.
     ///
     /// @param newSpace says which processes mean the same by an address
-    void executes(long newSpace) {
-        if (parent != null && descriptors == parent.descriptors) {
-            descriptors = descriptors.copy();
+    void exec(long newSpace) {
+        if (parent != null && fds == parent.fds) {
+            fds = fds.copy();
         }
-        descriptors.exec();
-        program.locks.givenBack();
-        timers.forEach(Alarm::close);
+        fds.exec();
+        program.locks.wakeWaiters();
+        timers.forEach(IntervalTimer::close);
         timers.clear();
         space = newSpace;
         retired = null;
         batch = null;
-        monitor = new GoMonitor(this);
+        sysmon = new GoSysmon(this);
         closeMemory();
     }
 
     /// Ends what it had. Its parent still hears of its end.
-    void ends() {
+    void end() {
         over = true;
         for (LinuxThread each : threads.values()) {
-            each.ends();
+            each.end();
         }
         threads.clear();
-        for (Alarm each : timers) {
+        for (IntervalTimer each : timers) {
             each.close();
         }
         if (alarm != null) {
             alarm.close();
         }
-        if (parent == null || parent.descriptors != descriptors) {
-            descriptors.closeAll();
+        if (parent == null || parent.fds != fds) {
+            fds.closeAll();
         }
         closeMemory();
-        Linux.close(handle);
-        program.locks.ended(this);
+        Linux.close(pidfd);
+        program.locks.forget(this);
     }
 
     @Override
     public String toString() {
-        return program.name + "/" + number;
+        return program.name + "/" + pid;
     }
 }

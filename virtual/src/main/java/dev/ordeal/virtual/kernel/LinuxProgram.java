@@ -19,8 +19,8 @@ public final class LinuxProgram extends Program {
 
     /// To be called once before simulations begin.
     public static void begins() {
-        Launcher.begins();
-        Batch.begins();
+        Launcher.load();
+        Batch.load();
     }
 
     /// Starts a program on the machine of this name.

@@ -21,12 +21,12 @@ final class LinuxThread extends Strand {
     final LinuxProcess process;
 
     /// Its number, as the supervisor sees it.
-    final int id;
+    final int hostTid;
 
     /// Which thread of its process it is, in the order in which they began.
     private final int ordinal;
 
-    private int innerNumber;
+    private int tid;
 
     // The call that it has made
     long notification;
@@ -45,7 +45,7 @@ final class LinuxThread extends Strand {
     private boolean queued;
     private boolean waited;
     private boolean woken;
-    private boolean late;
+    private boolean timedOut;
 
     /// The bytes that its call has written or read so far, while it waits to go on with the rest.
     int transferred;
@@ -61,7 +61,7 @@ final class LinuxThread extends Strand {
 
     @Nullable BooleanSupplier resumption;
 
-    /// What a [Description] runs when the thread may go on.
+    /// What a [FileDescription] runs when the thread may go on.
     final Runnable waker = this::wake;
 
     /// No signal ends such a wait.
@@ -75,19 +75,19 @@ final class LinuxThread extends Strand {
     private @Nullable Runnable afterwards;
 
     /// Where the kernel writes a zero when the thread ends, and wakes who waits there.
-    long clearedAtEnd;
+    long clearChildTid;
 
     /// The [signals of its process][LinuxProcess#signalsSent] after which none was pending for it.
     long signalsSeen;
 
-    /// Whether the [Tracer] still has it, after a program could not be started.
+    /// Whether the [Ptrace] still has it, after a program could not be started.
     boolean isHeld;
 
     /// While it waits for another thread without a call.
-    @Nullable Spin spin;
+    @Nullable BusyLoop busyLoop;
 
     /// How often it was held in a loop that counts, since its last call.
-    int countingSpins;
+    int countingLoops;
 
     /// Whether Go has sent it a signal that it has not got yet.
     boolean isToBePreempted;
@@ -98,12 +98,12 @@ final class LinuxThread extends Strand {
     private long countedUntil;
     private boolean over;
 
-    LinuxThread(LinuxProcess process, int id) {
+    LinuxThread(LinuxProcess process, int hostTid) {
         super(process.program, process.program.newNumber());
         this.process = process;
-        this.id = id;
+        this.hostTid = hostTid;
         ordinal = process.threadsBegun++;
-        process.program.begins(this);
+        process.program.addThread(this);
     }
 
     @Override
@@ -111,13 +111,13 @@ final class LinuxThread extends Strand {
         queued = false;
         if (!over) {
             countedUntil = process.program.nanos();
-            process.program.turns().take(this);
-            countsWork();
+            process.program.timeSlice().take(this);
+            countWork();
         }
     }
 
     /// Adds the virtual time of its turn so far to its work, and to that of its process.
-    void countsWork() {
+    void countWork() {
         long nanos = process.program.nanos() - countedUntil;
         countedUntil += nanos;
         busyNanos += nanos;
@@ -126,26 +126,26 @@ final class LinuxThread extends Strand {
 
     /// The time that the processor has worked for its process, in which no other thread runs meanwhile.
     long workedNanos() {
-        return Linux.clock((~process.id << 3) | 2);
+        return Linux.clock((~process.hostPid << 3) | 2);
     }
 
     /// The part of that outside of the kernel. It grows in steps of some milliseconds.
     long ownCodeNanos() {
-        return Linux.clock((~process.id << 3) | 1);
+        return Linux.clock((~process.hostPid << 3) | 1);
     }
 
     /// As `ps` shows it: `R` if it runs or waits for a processor, `Z` if it has ended, `X` if it is gone.
     char realState() {
-        String stat = Linux.text("/proc/" + process.id + "/task/" + id + "/stat");
+        String stat = Linux.text("/proc/" + process.hostPid + "/task/" + hostTid + "/stat");
         return stat.isEmpty() ? 'X' : stat.charAt(stat.lastIndexOf(") ") + 2);
     }
 
     /// Its number, as the program sees it.
-    int number() {
-        if (innerNumber == 0) {
-            innerNumber = LinuxProcess.innerNumber(process.id, id);
+    int tid() {
+        if (tid == 0) {
+            tid = LinuxProcess.innerNumber(process.hostPid, hostTid);
         }
-        return innerNumber;
+        return tid;
     }
 
     Memory memory() {
@@ -153,7 +153,7 @@ final class LinuxThread extends Strand {
     }
 
     /// It has made another call.
-    void calls(Filter.Notification made) {
+    void beginCall(SeccompNotifier.Notification made) {
         notification = made.id();
         callNumber = made.number();
         call = SystemCall.of(callNumber);
@@ -166,10 +166,10 @@ final class LinuxThread extends Strand {
         signalsBeforeCall = process.signalsSent;
         waited = false;
         woken = false;
-        late = false;
+        timedOut = false;
         waitsForDisk = false;
         transferred = 0;
-        countingSpins = 0;
+        countingLoops = 0;
         deadline = NEVER;
     }
 
@@ -188,7 +188,7 @@ final class LinuxThread extends Strand {
 
     private void logUnsupported(String what, String outcome) {
         String part = what.isEmpty() ? "" : " (" + what + ")";
-        process.program.says("unsupported system call " + place() + part + ": " + outcome);
+        process.program.log("unsupported system call " + place() + part + ": " + outcome);
     }
 
     /// Leaves its call to the kernel, under the eyes of something else than [Handover#resume].
@@ -202,7 +202,7 @@ final class LinuxThread extends Strand {
         return transferred > 0 ? Result.of(transferred) : failure;
     }
 
-    void answered() {
+    void markAnswered() {
         callsAnswered = callsMade;
     }
 
@@ -253,12 +253,12 @@ final class LinuxThread extends Strand {
     }
 
     /// Whether the time until which it wanted to wait has come.
-    boolean isLate() {
-        return late;
+    boolean hasTimedOut() {
+        return timedOut;
     }
 
     /// Waits at most until a time of the world. Only the first look at a call sets it.
-    void waitsUntil(long time) {
+    void setDeadline(long time) {
         if (!waited) {
             deadline = time;
         }
@@ -280,7 +280,7 @@ final class LinuxThread extends Strand {
     }
 
     /// Looks at its call again after a while, whatever happens.
-    void looksAgainIn(long nanos) {
+    void retryIn(long nanos) {
         long mine = callsMade;
         process.program.after(
                 nanos,
@@ -298,11 +298,11 @@ final class LinuxThread extends Strand {
 
     /// The same before the program sees the answer.
     void holdAfterAnswer(Runnable task) {
-        isHeld = isHeld || Tracer.seize(id);
+        isHeld = isHeld || Ptrace.seize(hostTid);
         afterwards = task;
     }
 
-    void carriedOut() {
+    void runAfterwards() {
         Runnable task = afterwards;
         afterwards = null;
         if (task != null) {
@@ -311,17 +311,17 @@ final class LinuxThread extends Strand {
     }
 
     /// The call cannot be answered yet.
-    void waits() {
+    void block() {
         if (!waited) {
             waited = true;
-            process.monitor.notes(this);
+            process.sysmon.onBlocked(this);
             if (deadline != NEVER) {
                 long mine = callsMade;
                 process.program.after(
                         deadline - process.program.nanos(),
                         () -> {
                             if (callsMade == mine && !over) {
-                                late = true;
+                                timedOut = true;
                                 ready();
                             }
                         });
@@ -331,9 +331,9 @@ final class LinuxThread extends Strand {
 
     // The end
 
-    void ends() {
+    void end() {
         over = true;
-        process.program.ends(this);
+        process.program.removeThread(this);
     }
 
     boolean isOver() {
@@ -342,7 +342,7 @@ final class LinuxThread extends Strand {
 
     @Override
     protected String name() {
-        return process.number + "." + ordinal;
+        return process.pid + "." + ordinal;
     }
 
     @Override

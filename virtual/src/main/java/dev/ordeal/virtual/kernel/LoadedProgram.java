@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A program that the [Tracer] holds before its first instruction, when it can still get more arguments.
+/// A program that the [Ptrace] holds before its first instruction, when it can still get more arguments.
 final class LoadedProgram implements Equipment.Loaded {
     private static final int WORD = 8;
 
@@ -30,7 +30,7 @@ final class LoadedProgram implements Equipment.Loaded {
 
     @Override
     public String path() {
-        return Linux.target("/proc/" + process.id + "/exe");
+        return Linux.readlink("/proc/" + process.hostPid + "/exe");
     }
 
     @Override
@@ -49,7 +49,7 @@ final class LoadedProgram implements Equipment.Loaded {
 
     private Stream<String> texts(String file) {
         byte[] bytes =
-                Linux.text("/proc/" + process.id + "/" + file)
+                Linux.text("/proc/" + process.hostPid + "/" + file)
                         .getBytes(StandardCharsets.ISO_8859_1);
         return Stream.of(new String(bytes, StandardCharsets.UTF_8).split("\0"));
     }
@@ -75,10 +75,10 @@ final class LoadedProgram implements Equipment.Loaded {
         return FileView.find(process, Paths.absolute(process, AT_FDCWD, path), true);
     }
 
-    /// The stack begins with a table: the number of arguments, their addresses, those of the environment, and facts from the kernel. The
+    /// The stack begins with a table: the number of arguments, their addresses, those of the environment, and the auxiliary vector. The
     /// table moves down, and the new texts come where it ended.
     private void insert(List<String> options) {
-        long table = Registers.get(process.id, Registers.STACK_POINTER);
+        long table = Registers.get(process.hostPid, Registers.STACK_POINTER);
         long count = process.memory.i64(table);
         int size = (int) (end(table + WORD * (count + 2)) - table);
         byte[] texts = (String.join("\0", options) + "\0").getBytes(StandardCharsets.UTF_8);
@@ -98,10 +98,10 @@ final class LoadedProgram implements Equipment.Loaded {
         } catch (Memory.BadAddress e) {
             return; // Its own arguments have filled the stack to the end of a page.
         }
-        Registers.set(process.id, Registers.STACK_POINTER, moved);
+        Registers.set(process.hostPid, Registers.STACK_POINTER, moved);
     }
 
-    /// The addresses of the environment end with a zero, and so do the pairs of facts after them.
+    /// The addresses of the environment end with a zero, and so do the pairs of the auxiliary vector after them.
     private long end(long environment) {
         long at = environment;
         while (process.memory.i64(at) != 0) {

@@ -41,7 +41,7 @@ final class MachineCalls {
     }
 
     public Result getrandom(LinuxThread thread, long buf, long buflen) {
-        return new Chance(program.random).read(thread.memory(), Iovec.single(buf, buflen));
+        return new Urandom(program.random).read(thread.memory(), Iovec.single(buf, buflen));
     }
 
     public Result sysinfo(LinuxThread thread, long info) {
@@ -55,7 +55,7 @@ final class MachineCalls {
     }
 
     public Result uname(LinuxThread thread, long buf) {
-        thread.memory().put(buf, KernelFiles.names(program.name));
+        thread.memory().put(buf, ProcFs.utsname(program.name));
         return OK;
     }
 

@@ -10,7 +10,7 @@ final class MachineFiles {
 
     final FileView view = new FileView();
 
-    final NamedPipes pipes = new NamedPipes();
+    final Fifos pipes = new Fifos();
 
     static MachineFiles of(Host host) {
         return ALL.computeIfAbsent(host, each -> new MachineFiles());

@@ -11,11 +11,11 @@ import java.util.WeakHashMap;
 final class MachineSockets {
     private static final Map<Host, MachineSockets> ALL = new WeakHashMap<>();
 
-    final Map<String, LocalSocket> sockets = new HashMap<>();
+    final Map<String, UnixSocket> sockets = new HashMap<>();
 
     final List<TcpSocket> boundSockets = new ArrayList<>();
 
-    /// How many local sockets have left their names to the kernel.
+    /// How many Unix sockets have left their names to the kernel.
     int namesGiven;
 
     /// Far from those of files.

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 final class MachineState {
     private static final Map<Host, MachineState> ALL = new WeakHashMap<>();
 
-    /// Those that wait for news of its files.
-    private final List<FileNews> news = new ArrayList<>(0);
+    /// Those that wait for events of its files.
+    private final List<Inotify> inotifies = new ArrayList<>(0);
 
     private final List<Program> programs = new ArrayList<>(1);
 
@@ -20,31 +20,31 @@ final class MachineState {
         return ALL.computeIfAbsent(host, each -> new MachineState());
     }
 
-    void begins(Program program) {
+    void add(Program program) {
         programs.add(program);
     }
 
-    void ends(Program program) {
+    void remove(Program program) {
         programs.remove(program);
     }
 
     /// What its processes have file descriptors of.
-    Stream<Description> openDescriptions() {
+    Stream<FileDescription> openDescriptions() {
         return programs.stream()
                 .flatMap(program -> program.processes().alive().stream())
-                .flatMap(process -> process.descriptors.all().stream())
+                .flatMap(process -> process.fds.all().stream())
                 .distinct();
     }
 
-    void add(FileNews reader) {
-        news.add(reader);
+    void add(Inotify reader) {
+        inotifies.add(reader);
     }
 
     /// The kernel has carried out a call, and may have changed a file.
-    void looksForNews() {
-        if (!news.isEmpty()) {
-            news.removeIf(Description::isClosed);
-            List.copyOf(news).forEach(FileNews::looks);
+    void pollInotify() {
+        if (!inotifies.isEmpty()) {
+            inotifies.removeIf(FileDescription::isClosed);
+            List.copyOf(inotifies).forEach(Inotify::poll);
         }
     }
 }

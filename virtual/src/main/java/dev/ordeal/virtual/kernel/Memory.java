@@ -176,7 +176,7 @@ record Memory(int process) {
         putMicros(address + Rusage.RU_UTIME, nanos);
     }
 
-    // Pieces, as readv and writev name them
+    // Iovecs
 
     /// The pieces of memory that a call reads from or writes to, one after the other.
     record Iovec(long address, int size) {
@@ -189,38 +189,38 @@ record Memory(int process) {
         }
     }
 
-    List<Iovec> pieces(long address, int count) {
+    List<Iovec> iovecs(long address, int count) {
         if (count < 0 || count > IOV_MAX) {
             throw new BadAddress(address);
         }
         ByteBuffer list = structure(address, 16 * count);
-        List<Iovec> pieces = new ArrayList<>(count);
+        List<Iovec> iovecs = new ArrayList<>(count);
         while (list.hasRemaining()) {
             long at = list.getLong();
             int size = (int) Math.min(list.getLong(), Integer.MAX_VALUE / 2);
             if (size > 0) {
-                pieces.add(new Iovec(at, size));
+                iovecs.add(new Iovec(at, size));
             }
         }
-        return pieces;
+        return iovecs;
     }
 
-    byte[] gather(List<Iovec> pieces) {
-        if (pieces.size() == 1) {
-            return bytes(pieces.getFirst().address, pieces.getFirst().size);
+    byte[] gather(List<Iovec> iovecs) {
+        if (iovecs.size() == 1) {
+            return bytes(iovecs.getFirst().address, iovecs.getFirst().size);
         }
-        byte[] all = new byte[size(pieces)];
+        byte[] all = new byte[size(iovecs)];
         int at = 0;
-        for (Iovec each : pieces) {
+        for (Iovec each : iovecs) {
             System.arraycopy(bytes(each.address, each.size), 0, all, at, each.size);
             at += each.size;
         }
         return all;
     }
 
-    void scatter(List<Iovec> pieces, byte[] bytes) {
+    void scatter(List<Iovec> iovecs, byte[] bytes) {
         int done = 0;
-        for (Iovec each : pieces) {
+        for (Iovec each : iovecs) {
             int size = Math.min(each.size, bytes.length - done);
             if (size <= 0) {
                 return;
@@ -231,13 +231,13 @@ record Memory(int process) {
     }
 
     /// What is left of the pieces behind so many bytes.
-    static List<Iovec> behind(List<Iovec> pieces, int bytes) {
+    static List<Iovec> behind(List<Iovec> iovecs, int bytes) {
         if (bytes == 0) {
-            return pieces;
+            return iovecs;
         }
-        List<Iovec> rest = new ArrayList<>(pieces.size());
+        List<Iovec> rest = new ArrayList<>(iovecs.size());
         int left = bytes;
-        for (Iovec each : pieces) {
+        for (Iovec each : iovecs) {
             if (left < each.size) {
                 rest.add(new Iovec(each.address + left, each.size - left));
             }
@@ -246,10 +246,10 @@ record Memory(int process) {
         return rest;
     }
 
-    static int size(List<Iovec> pieces) {
+    static int size(List<Iovec> iovecs) {
         int size = 0;
-        for (int i = 0; i < pieces.size(); i++) {
-            size += pieces.get(i).size;
+        for (int i = 0; i < iovecs.size(); i++) {
+            size += iovecs.get(i).size;
         }
         return size;
     }

@@ -25,7 +25,7 @@ final class MemoryCalls {
             thread.process.sharedFiles = null;
             OpenFile file = (prot & PROT_WRITE) == 0 ? null : access.file(thread.process, fd);
             if (file != null) {
-                program.disk.maps(file.disk(), offset, offset + wholePages(length));
+                program.disk.beforeMmap(file.disk(), offset, offset + wholePages(length));
             }
         }
         thread.afterwards(() -> Preparation.stopCounters(thread.process));
@@ -35,7 +35,7 @@ final class MemoryCalls {
     public Result mprotect(LinuxThread thread, long addr, long len) {
         long end = addr + wholePages(len);
         for (MemoryMap.Region region : changingFiles(thread.process, addr, end)) {
-            program.disk.maps(access.file(region), region.inFile(addr), region.inFile(end));
+            program.disk.beforeMmap(access.file(region), region.inFile(addr), region.inFile(end));
         }
         return BY_KERNEL;
     }
@@ -48,7 +48,7 @@ final class MemoryCalls {
         for (MemoryMap.Region region : changingFiles(thread.process, oldAddress, oldAddress + 1)) {
             if (region.isWritable()) {
                 long from = region.inFile(oldAddress);
-                program.disk.maps(access.file(region), from, from + wholePages(newSize));
+                program.disk.beforeMmap(access.file(region), from, from + wholePages(newSize));
             }
         }
         return BY_KERNEL;

@@ -14,7 +14,11 @@ final class MemoryMap {
 
         /// The same for all regions with the same part of a file, until the file is changed or another one gets its inode.
         String content(int process) {
-            return file + "+" + offset + "@" + Linux.changed("/proc/" + process + "/root" + path());
+            return file
+                    + "+"
+                    + offset
+                    + "@"
+                    + Linux.ctimeNanos("/proc/" + process + "/root" + path());
         }
 
         /// Its name as programs write it.

@@ -22,7 +22,7 @@ import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_DGRAM;
 import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_STREAM;
 import static dev.ordeal.virtual.kernel.abi.Sockets.SOL_SOCKET;
 
-import dev.ordeal.virtual.kernel.Envelope.Note;
+import dev.ordeal.virtual.kernel.Envelope.Cmsg;
 import dev.ordeal.virtual.kernel.Memory.Iovec;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Result.Value;
@@ -89,7 +89,7 @@ final class MessageCalls {
                     Result received =
                             receive(thread, socket, Iovec.single(buf, len), flags, envelope);
                     if (received instanceof Value) {
-                        SocketName.put(thread.memory(), srcAddr, addrlen, envelope.sender);
+                        Sockaddr.put(thread.memory(), srcAddr, addrlen, envelope.sender);
                     }
                     return received;
                 });
@@ -111,38 +111,38 @@ final class MessageCalls {
     // Sending
 
     private static Result sending(LinuxThread thread, int sockfd, Function<Socket, Result> call) {
-        return thread.process.descriptors.get(sockfd) instanceof Netlink netlink
-                ? netlink.sends()
+        return thread.process.fds.get(sockfd) instanceof Netlink netlink
+                ? netlink.send()
                 : SocketCalls.at(thread, sockfd, call);
     }
 
     /// Where a program has the address of the receiver (0: nowhere), and what it sends with the bytes.
-    private record Target(long name, int nameSize, List<Note> notes) {}
+    private record Target(long name, int nameSize, List<Cmsg> cmsgs) {}
 
     private Result send(LinuxThread thread, Socket socket, List<Iovec> from, Target to, int flags) {
         if ((flags & (MSG_OOB | MSG_FASTOPEN)) != 0) {
             return thread.refuse((flags & MSG_OOB) != 0 ? "MSG_OOB" : "MSG_FASTOPEN", EOPNOTSUPP);
         }
         Memory memory = thread.memory();
-        boolean doesNotWait = (flags & MSG_DONTWAIT) != 0;
+        boolean dontWait = (flags & MSG_DONTWAIT) != 0;
         boolean isNamed = to.name != 0 && to.nameSize != 0;
         Result sent;
         if (socket instanceof UdpSocket udp) {
-            if (to.notes.stream().anyMatch(each -> each.level() == IPPROTO_UDP)) {
+            if (to.cmsgs.stream().anyMatch(each -> each.level() == IPPROTO_UDP)) {
                 thread.logIgnored("UDP_SEGMENT");
             }
             sent =
                     udp.send(
                             memory.gather(BlockingIo.part(from)),
-                            isNamed ? SocketName.internet(memory, to.name) : null,
-                            to.notes);
-        } else if (isNamed && socket instanceof LocalSocket local && local.type() == SOCK_DGRAM) {
+                            isNamed ? Sockaddr.internet(memory, to.name) : null,
+                            to.cmsgs);
+        } else if (isNamed && socket instanceof UnixSocket local && local.type() == SOCK_DGRAM) {
             sent = local.send(thread, memory.gather(BlockingIo.part(from)), to.name, to.nameSize);
             if (sent == BLOCKED) {
-                return BlockingIo.awaitWritable(thread, socket, doesNotWait);
+                return BlockingIo.awaitWritable(thread, socket, dontWait);
             }
         } else {
-            sent = BlockingIo.write(thread, socket, from, doesNotWait);
+            sent = BlockingIo.write(thread, socket, from, dontWait);
         }
         // Whoever asks for no signal gets none.
         return sent == EPIPE && (flags & MSG_NOSIGNAL) != 0 ? EPIPE_WITHOUT_SIGNAL : sent;
@@ -151,24 +151,24 @@ final class MessageCalls {
     private Result sendMessage(LinuxThread thread, Socket socket, long message, int flags) {
         Memory memory = thread.memory();
         int size = controlRoom(memory, message);
-        List<Note> notes =
+        List<Cmsg> cmsgs =
                 size < Cmsghdr.SIZE
                         ? List.of()
-                        : Note.all(
+                        : Cmsg.all(
                                 memory.structure(memory.i64(message + Msghdr.MSG_CONTROL), size));
-        if (socket instanceof LocalSocket local && thread.transferred == 0) {
-            local.gives(given(thread.process, notes));
+        if (socket instanceof UnixSocket local && thread.transferred == 0) {
+            local.attachRights(given(thread.process, cmsgs));
         }
         return send(
                 thread,
                 socket,
-                pieces(memory, message),
-                new Target(memory.i64(message), memory.i32(message + Msghdr.MSG_NAMELEN), notes),
+                iovecs(memory, message),
+                new Target(memory.i64(message), memory.i32(message + Msghdr.MSG_NAMELEN), cmsgs),
                 flags);
     }
 
-    private static List<Iovec> pieces(Memory memory, long message) {
-        return memory.pieces(
+    private static List<Iovec> iovecs(Memory memory, long message) {
+        return memory.iovecs(
                 memory.i64(message + Msghdr.MSG_IOV),
                 (int) memory.i64(message + Msghdr.MSG_IOVLEN));
     }
@@ -178,9 +178,9 @@ final class MessageCalls {
     }
 
     /// The descriptors that a program sends with a message.
-    private static List<Parcels.Content> given(LinuxProcess sender, List<Note> notes) {
-        List<Parcels.Content> contents = new ArrayList<>();
-        for (Note each : notes) {
+    private static List<ScmRights.Content> given(LinuxProcess sender, List<Cmsg> cmsgs) {
+        List<ScmRights.Content> contents = new ArrayList<>();
+        for (Cmsg each : cmsgs) {
             if (each.is(SOL_SOCKET, SCM_RIGHTS)) {
                 for (ByteBuffer numbers = each.numbers(); numbers.remaining() >= 4; ) {
                     contents.add(content(sender, numbers.getInt()));
@@ -190,13 +190,13 @@ final class MessageCalls {
         return contents;
     }
 
-    private static Parcels.Content content(LinuxProcess process, int descriptor) {
-        Description known = process.descriptors.get(descriptor);
+    private static ScmRights.Content content(LinuxProcess process, int fd) {
+        FileDescription known = process.fds.get(fd);
         if (known != null) {
             known.share();
-            return new Parcels.Content(known, -1);
+            return new ScmRights.Content(known, -1);
         }
-        return new Parcels.Content(null, Linux.copy(process.handle, descriptor));
+        return new ScmRights.Content(null, Linux.pidfdGetfd(process.pidfd, fd));
     }
 
     private Result sendMessages(
@@ -211,7 +211,7 @@ final class MessageCalls {
             }
             memory.putInt(message + Mmsghdr.MSG_LEN, (int) sent);
             thread.transferred = 0;
-            if (sent < Memory.size(pieces(memory, message))) {
+            if (sent < Memory.size(iovecs(memory, message))) {
                 return Result.of(count + 1L);
             }
         }
@@ -222,8 +222,8 @@ final class MessageCalls {
 
     private static Result receiving(
             LinuxThread thread, int sockfd, int flags, Function<Socket, Result> call) {
-        return thread.process.descriptors.get(sockfd) instanceof Netlink netlink
-                        && netlink.receives() == BLOCKED
+        return thread.process.fds.get(sockfd) instanceof Netlink netlink
+                        && netlink.receive() == BLOCKED
                 ? BlockingIo.awaitReadable(thread, netlink, (flags & MSG_DONTWAIT) != 0)
                 : SocketCalls.at(thread, sockfd, call);
     }
@@ -273,26 +273,26 @@ final class MessageCalls {
 
     private Result receiveMessage(LinuxThread thread, Socket socket, long message, int flags) {
         Memory memory = thread.memory();
-        List<Iovec> to = pieces(memory, message);
+        List<Iovec> to = iovecs(memory, message);
         Envelope envelope = new Envelope();
         Result received = receive(thread, socket, to, flags, envelope);
         if (!(received instanceof Value)) {
             return received;
         }
-        SocketName.put(memory, memory.i64(message), message + Msghdr.MSG_NAMELEN, envelope.sender);
-        List<Parcels.Content> given =
-                socket instanceof LocalSocket local && (flags & MSG_PEEK) == 0
-                        ? local.given()
+        Sockaddr.put(memory, memory.i64(message), message + Msghdr.MSG_NAMELEN, envelope.sender);
+        List<ScmRights.Content> given =
+                socket instanceof UnixSocket local && (flags & MSG_PEEK) == 0
+                        ? local.takeRights()
                         : List.of();
         int cuts = envelope.packetSize > Memory.size(to) ? MSG_TRUNC : 0;
         byte[] control = {};
-        if (!given.isEmpty() || !envelope.notes.isEmpty()) {
+        if (!given.isEmpty() || !envelope.cmsgs.isEmpty()) {
             int room = controlRoom(memory, message);
             int fitting = Math.clamp((room - Cmsghdr.SIZE) / 4, 0, given.size());
             if (fitting > 0) {
-                envelope.notes.add(take(thread, given.subList(0, fitting), flags));
+                envelope.cmsgs.add(take(thread, given.subList(0, fitting), flags));
             }
-            given.subList(fitting, given.size()).forEach(Parcels.Content::drop);
+            given.subList(fitting, given.size()).forEach(ScmRights.Content::drop);
             control = envelope.control(room);
             memory.put(memory.i64(message + Msghdr.MSG_CONTROL), control);
             cuts |= fitting < given.size() || envelope.controlSize() > room ? MSG_CTRUNC : 0;
@@ -303,19 +303,19 @@ final class MessageCalls {
     }
 
     /// Gives a program the descriptors that came with a message.
-    private Note take(LinuxThread thread, List<Parcels.Content> contents, int flags) {
-        boolean closes = (flags & MSG_CMSG_CLOEXEC) != 0;
+    private Cmsg take(LinuxThread thread, List<ScmRights.Content> contents, int flags) {
+        boolean cloexec = (flags & MSG_CMSG_CLOEXEC) != 0;
         int[] numbers = new int[contents.size()];
         for (int i = 0; i < numbers.length; i++) {
-            Parcels.Content each = contents.get(i);
+            ScmRights.Content each = contents.get(i);
             if (each.description() != null) {
-                numbers[i] = (int) program.open(thread, each.description(), closes).raw();
+                numbers[i] = (int) program.open(thread, each.description(), cloexec).raw();
             } else {
-                numbers[i] = (int) program.openFile(thread, each.file(), closes).raw();
+                numbers[i] = (int) program.openFile(thread, each.file(), cloexec).raw();
                 each.drop();
             }
         }
-        return new Note(SOL_SOCKET, SCM_RIGHTS, SocketOptions.ints(numbers));
+        return new Cmsg(SOL_SOCKET, SCM_RIGHTS, SocketOptions.ints(numbers));
     }
 
     private Result receiveMessages(

@@ -36,7 +36,7 @@ final class NameCalls {
     private final Program program;
     private final Paths paths;
     private final FileView view;
-    private final NamedPipes pipes;
+    private final Fifos pipes;
     private final Disk disk;
 
     NameCalls(Program program) {
@@ -131,7 +131,7 @@ final class NameCalls {
             return outside(thread, found, flags);
         }
         FileView.Kind kind = FileView.kind(path);
-        Pipe pipe = kind == FileView.Kind.PIPE && !onlyNew ? pipes.get(FileView.inode(path)) : null;
+        Pipe pipe = kind == FileView.Kind.FIFO && !onlyNew ? pipes.get(FileView.inode(path)) : null;
         if (pipe != null) {
             return pipes.open(thread, pipe, path.toString(), flags);
         }
@@ -140,12 +140,12 @@ final class NameCalls {
         if (!changes || !(isNew || (kind == FileView.Kind.FILE && !onlyNew))) {
             return BY_KERNEL;
         }
-        program.passes(DiskAccess.NANOS);
+        program.advanceClock(DiskAccess.NANOS);
         ErrorCode error = isNew ? createError(path) : null;
         if (error != null) {
             return Errno.of(error);
         }
-        disk.opens(path, creates, truncates);
+        disk.beforeOpen(path, creates, truncates);
         if (isNew) {
             thread.afterwards(() -> created(path));
         } else if (truncates) {
@@ -154,11 +154,11 @@ final class NameCalls {
         return BY_KERNEL;
     }
 
-    /// The machine is read-only outside of the program's folders. The kernel sees to that, but would let root write to its settings, and
+    /// The machine is read-only outside of the program's directories. The kernel sees to that, but would let root write to its settings, and
     /// anybody use pipes and devices, behind which is the real machine.
     private Result outside(LinuxThread thread, String name, long flags) {
         boolean isFile = name.startsWith("/") && !name.endsWith(" (deleted)");
-        if (!isFile || (flags & O_PATH) != 0 || KernelFiles.isWritable(name)) {
+        if (!isFile || (flags & O_PATH) != 0 || ProcFs.isWritable(name)) {
             return BY_KERNEL;
         }
         if (name.equals("/dev/tty")) {
@@ -174,8 +174,8 @@ final class NameCalls {
         if ((flags & CHANGES) == 0) {
             return BY_KERNEL;
         }
-        program.cannotWrite(name);
-        return KernelFiles.isKernels(name) ? EROFS : BY_KERNEL;
+        program.logRefusedWrite(name);
+        return ProcFs.isKernels(name) ? EROFS : BY_KERNEL;
     }
 
     /// Why a name cannot be added; null if it can.
@@ -185,7 +185,7 @@ final class NameCalls {
 
     private void touch(@Nullable Path path) {
         if (path != null && FileView.kind(path) != FileView.Kind.MISSING) {
-            view.changed(FileView.inode(path), program.time(CLOCK_REALTIME));
+            view.touch(FileView.inode(path), program.time(CLOCK_REALTIME));
         }
     }
 
@@ -194,7 +194,7 @@ final class NameCalls {
         if (kind != FileView.Kind.MISSING) {
             view.forget(FileView.inode(path));
         }
-        if (kind == FileView.Kind.PIPE) {
+        if (kind == FileView.Kind.FIFO) {
             pipes.add(FileView.inode(path));
         }
         touch(path);
@@ -210,12 +210,12 @@ final class NameCalls {
         if (error != null) {
             return Errno.of(error);
         }
-        disk.createsName(path);
+        disk.beforeCreate(path);
         thread.afterwards(() -> created(path));
         return BY_KERNEL;
     }
 
-    /// Names cannot move from one of the program's folders to another.
+    /// Names cannot move from one of the program's directories to another.
     private boolean areApart(String one, String other) {
         return !Objects.equals(paths.mount(one), paths.mount(other));
     }
@@ -230,28 +230,28 @@ final class NameCalls {
         if (error != null) {
             return Errno.of(error);
         }
-        disk.links(from, to);
+        disk.beforeLink(from, to);
         thread.afterwards(() -> {
-            view.linked(to);
+            view.addName(to);
             touch(to.getParent());
         });
         return BY_KERNEL;
     }
 
-    private Result delete(LinuxThread thread, String name, boolean isFolder) {
+    private Result delete(LinuxThread thread, String name, boolean isDirectory) {
         Path path = paths.onDisk(name);
-        if (path != null && canGo(path, isFolder)) {
-            disk.deletes(path);
+        if (path != null && canGo(path, isDirectory)) {
+            disk.beforeUnlink(path);
             thread.afterwards(() -> touch(path.getParent()));
         }
         return BY_KERNEL;
     }
 
-    private static boolean canGo(Path path, boolean asFolder) {
+    private static boolean canGo(Path path, boolean asDirectory) {
         return switch (FileView.kind(path)) {
             case MISSING -> false;
-            case FOLDER -> asFolder && Linux.isEmptyFolder(path.toString());
-            case FILE, PIPE, OTHER -> !asFolder;
+            case DIRECTORY -> asDirectory && Linux.isEmptyDirectory(path.toString());
+            case FILE, FIFO, OTHER -> !asDirectory;
         };
     }
 
@@ -267,9 +267,9 @@ final class NameCalls {
         if ((flags & RENAME_EXCHANGE) != 0) {
             return exchange(thread, from, to);
         }
-        boolean isFolder = FileView.kind(from) == FileView.Kind.FOLDER;
-        if (FileView.kind(to) == FileView.Kind.MISSING || (flags == 0 && canGo(to, isFolder))) {
-            disk.renames(from, to);
+        boolean isDirectory = FileView.kind(from) == FileView.Kind.DIRECTORY;
+        if (FileView.kind(to) == FileView.Kind.MISSING || (flags == 0 && canGo(to, isDirectory))) {
+            disk.beforeRename(from, to);
             thread.afterwards(() -> {
                 touch(from.getParent());
                 touch(to.getParent());
@@ -284,7 +284,7 @@ final class NameCalls {
             FileView.Inode before = FileView.inode(one);
             thread.afterwards(() -> {
                 if (!FileView.inode(one).equals(before)) {
-                    disk.exchanged(one, other);
+                    disk.afterExchange(one, other);
                     touch(one.getParent());
                     touch(other.getParent());
                 }

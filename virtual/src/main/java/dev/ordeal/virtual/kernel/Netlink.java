@@ -9,9 +9,9 @@ import dev.ordeal.virtual.kernel.Memory.Iovec;
 import dev.ordeal.virtual.kernel.abi.Result;
 import java.util.List;
 
-/// A socket at which a program asks the kernel about its machine's interfaces, or waits for news of them. The kernel answers, for the
+/// A socket at which a program asks the kernel about its machine's interfaces, or waits for events of them. The kernel answers, for the
 /// machine's own namespace; only the waiting happens here.
-final class Netlink extends Description {
+final class Netlink extends FileDescription {
     private final int real;
 
     private Netlink(int real) {
@@ -19,15 +19,15 @@ final class Netlink extends Description {
     }
 
     /// Lets the kernel make one, at the lowest free descriptor.
-    static Result open(LinuxThread thread, boolean nonblocking, boolean closesOnExec) {
+    static Result open(LinuxThread thread, boolean nonblocking, boolean cloexec) {
         LinuxProcess process = thread.process;
-        int descriptor = process.freeDescriptor(0);
+        int fd = process.freeFd(0);
         thread.afterwards(() -> {
-            int real = Linux.copy(process.handle, descriptor);
+            int real = Linux.pidfdGetfd(process.pidfd, fd);
             if (real >= 0) {
                 Netlink made = new Netlink(real);
                 made.nonblocking = nonblocking;
-                process.descriptors.put(descriptor, made, closesOnExec);
+                process.fds.put(fd, made, cloexec);
             }
         });
         return BY_KERNEL;
@@ -44,24 +44,24 @@ final class Netlink extends Description {
     }
 
     /// What a call that receives is answered with.
-    Result receives() {
+    Result receive() {
         return (ready() & POLLIN) != 0 ? BY_KERNEL : BLOCKED;
     }
 
     /// What a call that sends is answered with. The kernel has replied when it ends.
-    Result sends() {
-        changed();
+    Result send() {
+        wakeWaiters();
         return BY_KERNEL;
     }
 
     @Override
     Result read(Memory memory, List<Iovec> to) {
-        return receives();
+        return receive();
     }
 
     @Override
     Result write(Memory memory, List<Iovec> from) {
-        return sends();
+        return send();
     }
 
     @Override

@@ -18,12 +18,12 @@ final class OpenCalls {
 
     private final Program program;
     private final NameCalls names;
-    private final DescriptorFiles descriptorFiles;
+    private final ProcFd procFd;
 
     OpenCalls(Program program, NameCalls names) {
         this.program = program;
         this.names = names;
-        descriptorFiles = new DescriptorFiles(MachineFiles.of(program.host).view);
+        procFd = new ProcFd(MachineFiles.of(program.host).view);
     }
 
     public Result open(LinuxThread thread, long pathname, int flags) {
@@ -40,59 +40,60 @@ final class OpenCalls {
 
     public Result openat(LinuxThread thread, int dirfd, long pathname, int flags) {
         String name = thread.memory().text(pathname);
-        boolean closes = (flags & O_CLOEXEC) != 0;
+        boolean cloexec = (flags & O_CLOEXEC) != 0;
         String path = Paths.absolute(thread.process, dirfd, name);
-        if (KernelFiles.isKernels(path) && path.contains("/.")) {
+        if (ProcFs.isKernels(path) && path.contains("/.")) {
             path = Paths.resolved(thread.process, path, true);
         }
         if (path.equals("/dev/urandom") || path.equals("/dev/random")) {
-            return program.open(thread, new Chance(program.random), closes);
+            return program.open(thread, new Urandom(program.random), cloexec);
         }
         UnaryOperator<byte[]> device = program.equipment.devices().get(path);
         if (device != null) {
-            return program.open(thread, new Device(device), closes);
+            return program.open(thread, new Device(device), cloexec);
         }
         byte[] provided = program.equipment.files().get(path);
         if (provided != null) {
-            return openInMemory(thread, provided, closes);
+            return openInMemory(thread, provided, cloexec);
         }
         int again =
                 switch (name) {
                     case "/dev/stdin" -> 0;
                     case "/dev/stdout" -> 1;
                     case "/dev/stderr" -> 2;
-                    default -> descriptor(name);
+                    default -> fd(name);
                 };
-        Description open = again < 0 ? null : thread.process.descriptors.get(again);
+        FileDescription open = again < 0 ? null : thread.process.fds.get(again);
         if (open != null) {
             open.share();
-            return program.open(thread, open, closes);
+            return program.open(thread, open, cloexec);
         }
-        if (KernelFiles.isAbsent(path)) {
+        if (ProcFs.isAbsent(path)) {
             return ENOENT;
         }
-        String text = KernelFiles.text(thread.process, path);
+        String text = ProcFs.text(thread.process, path);
         if (text == null) {
-            text = descriptorFiles.information(thread.process, path);
+            text = procFd.information(thread.process, path);
         }
         return text == null
                 ? names.open(thread, path, flags)
-                : openInMemory(thread, text.getBytes(StandardCharsets.ISO_8859_1), closes);
+                : openInMemory(thread, text.getBytes(StandardCharsets.ISO_8859_1), cloexec);
     }
 
-    private Result openInMemory(LinuxThread thread, byte[] bytes, boolean closesOnExec) {
-        int file = Linux.inMemory(bytes);
+    private Result openInMemory(LinuxThread thread, byte[] bytes, boolean cloexec) {
+        int file = Linux.memfd(bytes);
         try {
-            return program.openFile(thread, file, closesOnExec);
+            return program.openFile(thread, file, cloexec);
         } finally {
             Linux.close(file);
         }
     }
 
-    private static int descriptor(String name) {
-        for (String folder : List.of("/dev/fd/", "/proc/self/fd/")) {
-            if (name.startsWith(folder) && name.substring(folder.length()).matches("\\d{1,6}")) {
-                return Integer.parseInt(name.substring(folder.length()));
+    private static int fd(String name) {
+        for (String directory : List.of("/dev/fd/", "/proc/self/fd/")) {
+            if (name.startsWith(directory)
+                    && name.substring(directory.length()).matches("\\d{1,6}")) {
+                return Integer.parseInt(name.substring(directory.length()));
             }
         }
         return -1;

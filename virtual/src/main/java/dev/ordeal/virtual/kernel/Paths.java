@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Where the supervisor finds what a program has at a path. The machine has folders of its own for temporary files, and shows the rest of
+/// Where the supervisor finds what a program has at a path. The machine has directories of its own for temporary files, and shows the rest of
 /// the real file system read-only.
 final class Paths {
     private static final List<String> OWN = List.of("/tmp", "/var/tmp", "/dev/shm");
@@ -28,21 +28,21 @@ final class Paths {
     private static final int MOST_LINKS = 40;
     private static final char NO_CHARACTER = 0xfffd;
 
-    private final Path folder;
+    private final Path directory;
     private final Path view;
     private final Path machine;
     private final List<Path> visible;
     private final SortedMap<Path, Path> neighbours;
 
     Paths(Program.Folders folders) {
-        folder = folders.own();
+        directory = folders.own();
         view = folders.view();
         machine = folders.machine();
         visible = folders.visible();
         neighbours = folders.neighbours();
     }
 
-    /// The folders that the machine shows, as the launcher takes them.
+    /// The directories that the machine shows, as the launcher takes them.
     List<String> binds() {
         List<String> binds = new ArrayList<>();
         for (String own : OWN) {
@@ -55,14 +55,14 @@ final class Paths {
             }
         }
         if (Linux.exists("/sys")) {
-            binds.addAll(List.of("-r", machine.resolve(SysFolder.NAME).toString(), "/sys"));
+            binds.addAll(List.of("-r", machine.resolve(SysFs.NAME).toString(), "/sys"));
         }
         for (Path each : visible) {
             binds.addAll(List.of("-r", each.toString(), each.toString()));
         }
         neighbours.forEach(
                 (shown, real) -> binds.addAll(List.of("-r", real.toString(), shown.toString())));
-        binds.addAll(List.of("-b", folder.toString(), view.toString()));
+        binds.addAll(List.of("-b", directory.toString(), view.toString()));
         return binds;
     }
 
@@ -70,7 +70,7 @@ final class Paths {
         return machine.resolve(path.equals("/dev/shm") ? "shm" : "tmp").toString();
     }
 
-    /// Where the supervisor finds the folder that a real machine has in its memory.
+    /// Where the supervisor finds the directory that a real machine has in its memory.
     Path inMemory() {
         return Path.of(own("/dev/shm"));
     }
@@ -81,11 +81,11 @@ final class Paths {
         if (mount == null) {
             return path;
         }
-        String source = mount.equals(view.toString()) ? folder.toString() : own(mount);
+        String source = mount.equals(view.toString()) ? directory.toString() : own(mount);
         return source + path.substring(mount.length());
     }
 
-    /// The folder that a path is in, among those in which the program may write; null if it is in none.
+    /// The directory that a path is in, among those in which the program may write; null if it is in none.
     @Nullable String mount(String path) {
         if (isBelow(path, view.toString())) {
             return view.toString();
@@ -104,9 +104,9 @@ final class Paths {
         return folders.stream().anyMatch(each -> isBelow(path, each.toString()));
     }
 
-    static boolean isBelow(String path, String folder) {
-        return path.startsWith(folder)
-                && (path.length() == folder.length() || path.charAt(folder.length()) == '/');
+    static boolean isBelow(String path, String directory) {
+        return path.startsWith(directory)
+                && (path.length() == directory.length() || path.charAt(directory.length()) == '/');
     }
 
     /// Where a file of the machine's disk is; null if the path is elsewhere.
@@ -138,10 +138,10 @@ final class Paths {
                 || mount(path) != null
                 || isBelowAny(path, neighbours.keySet())
                 || SETTINGS.contains(path)
-                || KernelFiles.isKernels(path);
+                || ProcFs.isKernels(path);
     }
 
-    /// A path without links and dots; empty if its folder is missing. The supervisor must never follow a program's links by itself: they
+    /// A path without links and dots; empty if its directory is missing. The supervisor must never follow a program's links by itself: they
     /// would lead it to other files, and to real ones.
     ///
     /// @param follows whether a link at its end stands for where it leads
@@ -154,16 +154,16 @@ final class Paths {
             }
             String name = next.replaceFirst("/+$", "");
             int slash = name.lastIndexOf('/');
-            String folder = slash < 0 ? "" : found(process, name.substring(0, slash + 1), true);
-            if (folder.isEmpty()) {
+            String directory = slash < 0 ? "" : found(process, name.substring(0, slash + 1), true);
+            if (directory.isEmpty()) {
                 return "";
             }
-            String place = (folder.equals("/") ? "" : folder) + name.substring(slash);
-            String target = Linux.target("/proc/" + process.id + "/root" + place);
+            String place = (directory.equals("/") ? "" : directory) + name.substring(slash);
+            String target = Linux.readlink("/proc/" + process.hostPid + "/root" + place);
             if (target.isEmpty() || !follows) {
                 return place;
             }
-            next = target.startsWith("/") ? target : folder + "/" + target;
+            next = target.startsWith("/") ? target : directory + "/" + target;
         }
         return "";
     }
@@ -174,21 +174,24 @@ final class Paths {
         if (file < 0) {
             return "";
         }
-        String found = Linux.target("/proc/self/fd/" + file);
+        String found = Linux.readlink("/proc/self/fd/" + file);
         Linux.close(file);
         return found;
     }
 
-    /// What a call means by a descriptor of a folder and a name.
+    /// What a call means by a descriptor of a directory and a name.
     ///
     /// @param at the descriptor, or `AT_FDCWD`
     static String absolute(LinuxProcess process, long at, String name) {
         if (name.startsWith("/")) {
             return name;
         }
-        String from = "/proc/" + process.id + ((int) at == AT_FDCWD ? "/cwd" : "/fd/" + (int) at);
-        String folder = Linux.target(from);
-        return name.isEmpty() ? folder : folder.equals("/") ? "/" + name : folder + "/" + name;
+        String from =
+                "/proc/" + process.hostPid + ((int) at == AT_FDCWD ? "/cwd" : "/fd/" + (int) at);
+        String directory = Linux.readlink(from);
+        return name.isEmpty()
+                ? directory
+                : directory.equals("/") ? "/" + name : directory + "/" + name;
     }
 
     /// The same for the address of a name.

@@ -16,7 +16,7 @@ final class Pipe {
         ends.add(end);
         readers += end.reads ? 1 : 0;
         writers += end.writes ? 1 : 0;
-        changed(end);
+        wakeOtherEnds(end);
     }
 
     void remove(PipeEnd end) {
@@ -26,7 +26,7 @@ final class Pipe {
         if (ends.isEmpty()) {
             bytes.clear(); // One with a name can be opened again.
         }
-        changed(end);
+        wakeOtherEnds(end);
     }
 
     boolean hasReader() {
@@ -38,10 +38,10 @@ final class Pipe {
     }
 
     /// Tells all others that one of them did something.
-    void changed(PipeEnd by) {
+    void wakeOtherEnds(PipeEnd by) {
         for (PipeEnd each : List.copyOf(ends)) {
             if (each != by) {
-                each.changed();
+                each.wakeWaiters();
             }
         }
     }

@@ -19,7 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// One end of a pipe, or both: a named pipe can be opened to read and to write.
-final class PipeEnd extends Description {
+final class PipeEnd extends FileDescription {
 
     final Pipe pipe;
     final boolean reads;
@@ -37,10 +37,10 @@ final class PipeEnd extends Description {
         this.writes = writes;
         this.lookalike = lookalike;
         pipe.add(this);
-        looks();
+        notePeers();
     }
 
-    private void looks() {
+    private void notePeers() {
         hadWriter |= pipe.hasWriter();
         hadReader |= pipe.hasReader();
     }
@@ -66,7 +66,7 @@ final class PipeEnd extends Description {
     }
 
     @Override
-    int directions() {
+    int accessMode() {
         if (reads && writes) {
             return O_RDWR;
         }
@@ -74,9 +74,9 @@ final class PipeEnd extends Description {
     }
 
     @Override
-    void changed() {
-        looks();
-        super.changed();
+    void wakeWaiters() {
+        notePeers();
+        super.wakeWaiters();
     }
 
     @Override
@@ -108,7 +108,7 @@ final class PipeEnd extends Description {
         }
         byte[] taken = pipe.bytes.take(Memory.size(to));
         memory.scatter(to, taken);
-        pipe.changed(this);
+        pipe.wakeOtherEnds(this);
         return Result.of(taken.length);
     }
 
@@ -142,7 +142,7 @@ final class PipeEnd extends Description {
         }
         byte[] part = bytes.length <= room() ? bytes : Arrays.copyOf(bytes, room());
         pipe.bytes.add(part);
-        pipe.changed(this);
+        pipe.wakeOtherEnds(this);
         return Result.of(part.length);
     }
 

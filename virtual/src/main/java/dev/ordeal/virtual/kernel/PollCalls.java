@@ -32,12 +32,12 @@ final class PollCalls {
     }
 
     public Result epoll_create1(LinuxThread thread, int flags) {
-        return program.open(thread, new EventPoll(), (flags & EPOLL_CLOEXEC) != 0);
+        return program.open(thread, new Epoll(), (flags & EPOLL_CLOEXEC) != 0);
     }
 
     public Result epoll_ctl(LinuxThread thread, int epfd, int op, int fd, long event) {
-        Descriptors table = thread.process.descriptors;
-        return table.get(epfd) instanceof EventPoll epoll && thread.process.hasOpen(fd)
+        FdTable table = thread.process.fds;
+        return table.get(epfd) instanceof Epoll epoll && thread.process.hasOpen(fd)
                 ? epoll.control(op, fd, table.get(fd), thread.memory(), event)
                 : EBADF;
     }
@@ -104,21 +104,21 @@ final class PollCalls {
     }
 
     /// Nothing is ready: waits, unless the time is over.
-    private Result nothing(LinuxThread thread, long time, List<Description> watched) {
-        if (time == 0 || thread.isLate()) {
+    private Result nothing(LinuxThread thread, long time, List<FileDescription> watched) {
+        if (time == 0 || thread.hasTimedOut()) {
             return OK;
         }
         if (time != LinuxThread.NEVER) {
-            thread.waitsUntil(program.nanos() + time);
+            thread.setDeadline(program.nanos() + time);
         }
         thread.honorsSaRestart = false;
-        watched.forEach(each -> each.wakes(thread.waker));
+        watched.forEach(each -> each.addWaiter(thread.waker));
         return BLOCKED;
     }
 
     private Result awaitEvents(
             LinuxThread thread, int epfd, long events, int maxevents, long time) {
-        if (!(thread.process.descriptors.get(epfd) instanceof EventPoll poll)) {
+        if (!(thread.process.fds.get(epfd) instanceof Epoll poll)) {
             return EBADF;
         }
         if (maxevents <= 0) {
@@ -131,26 +131,26 @@ final class PollCalls {
     private Result awaitPollfds(LinuxThread thread, long fds, int count, long time) {
         byte[] bytes = thread.memory().bytes(fds, Pollfd.SIZE * count);
         ByteBuffer list = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        List<Description> watched = new ArrayList<>();
+        List<FileDescription> watched = new ArrayList<>();
         int ready = 0;
         for (int at = 0; at < Pollfd.SIZE * count; at += Pollfd.SIZE) {
-            int descriptor = list.getInt(at);
+            int fd = list.getInt(at);
             int wanted = list.getShort(at + Pollfd.EVENTS);
             int found = 0;
-            Description in = thread.process.descriptors.get(descriptor);
+            FileDescription in = thread.process.fds.get(fd);
             if (in != null) {
                 found = in.ready() & (wanted | POLLERR | POLLHUP);
                 watched.add(in);
-            } else if (descriptor >= 0) {
+            } else if (fd >= 0) {
                 found = wanted & (POLLIN | POLLOUT); // A file is always ready.
-                if (!thread.process.hasOpen(descriptor)) {
+                if (!thread.process.hasOpen(fd)) {
                     found = POLLNVAL;
                 }
             }
             list.putShort(at + Pollfd.REVENTS, (short) found);
             ready += found == 0 ? 0 : 1;
         }
-        if (ready > 0 || time == 0 || thread.isLate()) {
+        if (ready > 0 || time == 0 || thread.hasTimedOut()) {
             thread.memory().put(fds, bytes);
             thread.writeTimeLeft();
             return Result.of(ready);
@@ -167,22 +167,22 @@ final class PollCalls {
         for (int set = 0; set < 3; set++) {
             wanted[set] = sets[set] == 0 ? new byte[size] : memory.bytes(sets[set], size);
         }
-        List<Description> watched = new ArrayList<>();
+        List<FileDescription> watched = new ArrayList<>();
         int ready = 0;
-        for (int descriptor = 0; descriptor < count; descriptor++) {
-            int at = descriptor >> 3;
-            int bit = 1 << (descriptor & 7);
+        for (int fd = 0; fd < count; fd++) {
+            int at = fd >> 3;
+            int bit = 1 << (fd & 7);
             boolean toRead = (wanted[0][at] & bit) != 0;
             boolean toWrite = (wanted[1][at] & bit) != 0;
             if (!toRead && !toWrite) {
                 continue;
             }
-            Description in = thread.process.descriptors.get(descriptor);
+            FileDescription in = thread.process.fds.get(fd);
             int state = POLLIN | POLLOUT;
             if (in != null) {
                 state = in.ready();
                 watched.add(in);
-            } else if (!thread.hasWaited() && !thread.process.hasOpen(descriptor)) {
+            } else if (!thread.hasWaited() && !thread.process.hasOpen(fd)) {
                 return EBADF;
             }
             int readable = POLLIN | POLLHUP | POLLERR;
@@ -196,7 +196,7 @@ final class PollCalls {
             }
         }
 
-        if (ready > 0 || time == 0 || thread.isLate()) {
+        if (ready > 0 || time == 0 || thread.hasTimedOut()) {
             for (int set = 0; set < 3; set++) {
                 if (sets[set] != 0) {
                     memory.put(sets[set], found[set]);

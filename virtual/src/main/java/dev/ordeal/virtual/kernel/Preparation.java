@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /// What is changed in the memory of a program before its first instruction, so that nothing reaches it but by system calls: the random
-/// bytes that it starts with, and the processor's counter. [KernelFunctions] does the same for the time.
+/// bytes that it starts with, and the processor's counter. [Vdso] does the same for the time.
 final class Preparation {
 
     private static final Scratch CODE = new Scratch(512);
@@ -20,27 +20,27 @@ final class Preparation {
     private Preparation() {}
 
     /// Prepares a program that has been loaded, and has not begun.
-    static void of(LinuxProcess process, Map<Integer, Long> facts, SplittableRandom random) {
+    static void prepare(LinuxProcess process, Map<Integer, Long> auxv, SplittableRandom random) {
         process.scanned.clear();
-        Long chance = facts.get(AT_RANDOM);
-        if (chance != null) {
+        Long randomBytes = auxv.get(AT_RANDOM);
+        if (randomBytes != null) {
             byte[] bytes = new byte[16];
             random.nextBytes(bytes);
-            write(process, chance, bytes);
+            write(process, randomBytes, bytes);
         }
         stopCounters(process);
     }
 
     /// What the kernel tells a new program, by the numbers of `getauxval`.
-    static Map<Integer, Long> facts(LinuxProcess process) {
-        int file = Linux.open("/proc/" + process.id + "/auxv", O_RDONLY);
+    static Map<Integer, Long> auxv(LinuxProcess process) {
+        int file = Linux.open("/proc/" + process.hostPid + "/auxv", O_RDONLY);
         ByteBuffer all = ByteBuffer.wrap(Linux.read(file, -1, 1024)).order(ByteOrder.LITTLE_ENDIAN);
         Linux.close(file);
-        Map<Integer, Long> facts = new HashMap<>();
+        Map<Integer, Long> auxv = new HashMap<>();
         while (all.remaining() >= 16) {
-            facts.put((int) all.getLong(), all.getLong());
+            auxv.put((int) all.getLong(), all.getLong());
         }
-        return facts;
+        return auxv;
     }
 
     /// Writes anywhere, also over code.
@@ -71,7 +71,7 @@ final class Preparation {
 
     /// Makes the counter stand at 0 in all code that is not yet known. Runtimes seed generators with it, and choose what to compile.
     static void stopCounters(LinuxProcess process) {
-        for (MemoryMap.Region region : MemoryMap.of(process.id)) {
+        for (MemoryMap.Region region : MemoryMap.of(process.hostPid)) {
             if (region.isCode()
                     && !region.isShared()
                     && region.name().startsWith("/")

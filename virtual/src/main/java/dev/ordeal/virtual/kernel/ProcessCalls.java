@@ -23,19 +23,19 @@ final class ProcessCalls {
     }
 
     public Result clone(LinuxThread thread, long flags, long stack, long parentTid, long childTid) {
-        return thread.resumeBy(() -> program.lives().forks(thread, flags, childTid));
+        return thread.resumeBy(() -> program.lifecycle().fork(thread, flags, childTid));
     }
 
     public Result fork(LinuxThread thread) {
-        return thread.resumeBy(() -> program.lives().forks(thread, 0, 0));
+        return thread.resumeBy(() -> program.lifecycle().fork(thread, 0, 0));
     }
 
     public Result vfork(LinuxThread thread) {
-        return thread.resumeBy(() -> program.lives().forks(thread, CLONE_VM | CLONE_VFORK, 0));
+        return thread.resumeBy(() -> program.lifecycle().fork(thread, CLONE_VM | CLONE_VFORK, 0));
     }
 
     public Result execve(LinuxThread thread) {
-        return thread.resumeBy(() -> program.lives().executes(thread));
+        return thread.resumeBy(() -> program.lifecycle().exec(thread));
     }
 
     public Result execveat(LinuxThread thread) {
@@ -44,30 +44,30 @@ final class ProcessCalls {
 
     public Result exit(LinuxThread thread) {
         return thread.resumeBy(() -> {
-            program.lives().exits(thread);
+            program.lifecycle().exitThread(thread);
             return false;
         });
     }
 
     public Result exit_group(LinuxThread thread) {
         return thread.resumeBy(() -> {
-            program.lives().exitsProcess(thread);
+            program.lifecycle().exitProcess(thread);
             return false;
         });
     }
 
     public Result set_tid_address(LinuxThread thread, long tidptr) {
-        thread.clearedAtEnd = tidptr;
+        thread.clearChildTid = tidptr;
         return BY_KERNEL;
     }
 
     public Result sched_yield(LinuxThread thread) {
-        program.turns().yields();
+        program.timeSlice().endTurn();
         return OK;
     }
 
     public Result unshare(LinuxThread thread) {
-        thread.afterwards(thread.process::entersNamespace);
+        thread.afterwards(thread.process::forgetIdMaps);
         return BY_KERNEL;
     }
 
@@ -102,7 +102,7 @@ final class ProcessCalls {
         for (LinuxProcess each : program.processes().children(thread.process)) {
             if (isWanted(each, wanted, thread.process)) {
                 if (each.over) {
-                    replacesUsage(thread, usage);
+                    replaceUsage(thread, usage);
                     return BY_KERNEL;
                 }
                 anyLives = true;
@@ -113,17 +113,17 @@ final class ProcessCalls {
 
     private static boolean isWanted(LinuxProcess child, int wanted, LinuxProcess parent) {
         if (wanted > 0) {
-            return child.number == wanted;
+            return child.pid == wanted;
         }
-        return wanted == -1 || child.group() == (wanted == 0 ? parent.group() : -wanted);
+        return wanted == -1 || child.pgid() == (wanted == 0 ? parent.pgid() : -wanted);
     }
 
     /// The kernel writes the real one, so the thread is held before it can read it.
-    private void replacesUsage(LinuxThread thread, long at) {
+    private void replaceUsage(LinuxThread thread, long at) {
         if (at != 0) {
             thread.memory().putRusage(at, 0); // A bad address fails here.
             thread.holdAfterAnswer(
-                    () -> thread.memory().putRusage(at, program.processes().forgetsAwaited()));
+                    () -> thread.memory().putRusage(at, program.processes().forgetReaped()));
         }
     }
 }

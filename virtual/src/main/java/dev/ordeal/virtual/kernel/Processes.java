@@ -38,7 +38,7 @@ final class Processes {
 
     /// Those that a process has started, and not yet heard the end of.
     List<LinuxProcess> children(LinuxProcess parent) {
-        forgetsAwaited();
+        forgetReaped();
         List<LinuxProcess> children = new ArrayList<>(alive);
         children.addAll(ended);
         children.removeIf(each -> each.parent != parent);
@@ -48,12 +48,12 @@ final class Processes {
     /// Forgets the ended processes that the kernel keeps no longer.
     ///
     /// @return the time that they have worked, which counts for their parents
-    long forgetsAwaited() {
+    long forgetReaped() {
         long nanos = 0;
         for (LinuxProcess each : List.copyOf(ended)) {
             LinuxProcess parent = each.parent;
             if (parent == null
-                    || !Linux.text("/proc/" + each.id + "/status").contains("State:\tZ")) {
+                    || !Linux.text("/proc/" + each.hostPid + "/status").contains("State:\tZ")) {
                 ended.remove(each);
                 long worked = each.busyNanos + each.childrensNanos;
                 nanos += worked;
@@ -66,13 +66,13 @@ final class Processes {
     }
 
     /// The parent of a process has ended. An ancestor takes its place if it has asked for that.
-    void adopted(LinuxProcess orphan) {
+    void reparent(LinuxProcess orphan) {
         int id = orphan.parentId();
-        orphan.parent = alive.stream().filter(each -> each.id == id).findFirst().orElse(null);
+        orphan.parent = alive.stream().filter(each -> each.hostPid == id).findFirst().orElse(null);
     }
 
     /// The first process, with its first thread.
-    LinuxThread first(int id, Descriptors descriptors) {
+    LinuxThread first(int id, FdTable descriptors) {
         LinuxProcess process = new LinuxProcess(program, null, id, spaces++, descriptors);
         alive.add(process);
         return add(process, id);
@@ -87,7 +87,7 @@ final class Processes {
                         parent,
                         id,
                         sharesMemory ? parent.space : spaces++,
-                        sharesDescriptors ? parent.descriptors : parent.descriptors.copy());
+                        sharesDescriptors ? parent.fds : parent.fds.copy());
         child.scanned.addAll(parent.scanned);
         parent.lastMaker = maker;
         alive.add(child);
@@ -102,32 +102,32 @@ final class Processes {
     }
 
     void remove(LinuxThread thread) {
-        thread.ends();
-        thread.process.threads.remove(thread.id);
-        threads.remove(thread.id);
+        thread.end();
+        thread.process.threads.remove(thread.hostTid);
+        threads.remove(thread.hostTid);
     }
 
     /// A thread has started another program in its process: the others are gone, and it is the first one.
-    LinuxThread executes(LinuxThread thread) {
+    LinuxThread exec(LinuxThread thread) {
         LinuxProcess process = thread.process;
         for (LinuxThread each : List.copyOf(process.threads.values())) {
-            if (each != thread || thread.id != process.id) {
+            if (each != thread || thread.hostTid != process.hostPid) {
                 remove(each);
             }
         }
-        process.executes(spaces++);
-        return thread.id == process.id ? thread : add(process, process.id);
+        process.exec(spaces++);
+        return thread.hostTid == process.hostPid ? thread : add(process, process.hostPid);
     }
 
-    void ended(LinuxProcess process) {
+    void markEnded(LinuxProcess process) {
         threads.values().removeIf(each -> each.process == process);
         alive.remove(process);
         LinuxProcess parent = process.parent;
         if (parent != null
                 && !parent.over
-                && !SignalState.of(parent.id, parent.id).ignores(SIGCHLD)) {
+                && !SignalState.of(parent.hostPid, parent.hostPid).ignores(SIGCHLD)) {
             ended.add(process);
         }
-        process.ends();
+        process.end();
     }
 }

@@ -44,10 +44,10 @@ public abstract class Program extends Node {
     /// What the program finds on its machine. The rest of the real file system is there, too, and read-only.
     ///
     /// @param own where it may write
-    /// @param view where the program finds that folder: the same path in each run
-    /// @param machine a folder for what its machine keeps beside that, such as `/tmp`
-    /// @param visible what it needs of folders that the machine has its own of, such as its program below `/tmp`
-    /// @param neighbours the folders of other nodes, by where it finds them; it can only read them
+    /// @param view where the program finds that directory: the same path in each run
+    /// @param machine a directory for what its machine keeps beside that, such as `/tmp`
+    /// @param visible what it needs of directories that the machine has its own of, such as its program below `/tmp`
+    /// @param neighbours the directories of other nodes, by where it finds them; it can only read them
     public record Folders(
             Path own,
             Path view,
@@ -63,23 +63,23 @@ public abstract class Program extends Node {
 
     private final World world;
     private final Printed printed;
-    private final Set<String> said = new HashSet<>();
-    private final Input input = new Input();
+    private final Set<String> logged = new HashSet<>();
+    private final Stdin input = new Stdin();
     private final Console output;
     private final Console errors;
     final Equipment equipment;
     final SharedClock sharedClock = new SharedClock(this);
     final Signals signals;
     final Paths paths;
-    final Locks locks;
+    final FileLocks locks;
     final MachineState machine;
     final Futexes futexes = new Futexes();
     final Handover handover;
     private final Launcher launched;
-    private final Filter filter;
+    private final SeccompNotifier notifier;
     private final Processes processes = new Processes(this);
-    private final Lives lives;
-    private final Turns turns;
+    private final ProcessLifecycle lifecycle;
+    private final TimeSlice timeSlice;
     private boolean over;
 
     /// Starts the launcher, and waits for its first call.
@@ -96,24 +96,24 @@ public abstract class Program extends Node {
         signals = new Signals(this);
         paths = new Paths(start.folders);
         machine = MachineState.of(host);
-        locks = Locks.of(world.net);
-        disk.keepsInMemory(paths.inMemory());
+        locks = FileLocks.of(world.net);
+        disk.keepInMemory(paths.inMemory());
         launched =
                 Launcher.start(arguments(start, seccompFilter), new TreeMap<>(start.environment));
-        filter = Filter.of(launched);
-        handover = new Handover(this, filter);
-        lives = new Lives(this, filter, handover, futexes);
-        turns = new Turns(this, handover, lives);
+        notifier = SeccompNotifier.of(launched);
+        handover = new Handover(this, notifier);
+        lifecycle = new ProcessLifecycle(this, notifier, handover, futexes);
+        timeSlice = new TimeSlice(this, handover, lifecycle);
     }
 
     /// Gives the first process its standard streams, and its first turn.
     protected final void begin() {
-        Descriptors descriptors = new Descriptors();
+        FdTable descriptors = new FdTable();
         descriptors.put(0, input, false);
         descriptors.put(1, output, false);
         descriptors.put(2, errors, false);
-        lives.begins(descriptors);
-        machine.begins(this);
+        lifecycle.begin(descriptors);
+        machine.add(this);
     }
 
     /// Decides about the call that a thread has made.
@@ -145,15 +145,15 @@ public abstract class Program extends Node {
     }
 
     /// Ends a program that takes more than its machine has, as Linux does it.
-    void checksMemory() {
+    void checkMemory() {
         long bytes = 0;
         for (LinuxProcess each : processes.alive()) {
             bytes += each.residentBytes();
         }
         if (bytes > MEMORY_BYTES) {
-            says("the program took more than 4 GiB of memory, and was killed");
+            log("the program took more than 4 GiB of memory, and was killed");
             for (LinuxProcess each : processes.alive()) {
-                long unused = Linux.call(SystemCall.KILL, each.id, SIGKILL, 0);
+                long unused = Linux.call(SystemCall.KILL, each.hostPid, SIGKILL, 0);
             }
         }
     }
@@ -161,7 +161,7 @@ public abstract class Program extends Node {
     // The world
 
     int socket() {
-        return filter.socket();
+        return notifier.socket();
     }
 
     Network network() {
@@ -180,7 +180,7 @@ public abstract class Program extends Node {
         return world.syncNanos();
     }
 
-    void passes(long nanos) {
+    void advanceClock(long nanos) {
         world.scheduler.works(nanos);
     }
 
@@ -192,16 +192,16 @@ public abstract class Program extends Node {
         world.scheduler.ready(thread);
     }
 
-    void begins(LinuxThread thread) {
+    void addThread(LinuxThread thread) {
         world.scheduler.begins(thread);
     }
 
-    void ends(LinuxThread thread) {
+    void removeThread(LinuxThread thread) {
         world.scheduler.ends(thread);
     }
 
     /// Notes a call in the trace of the run.
-    void notes(int call, long answer) {
+    void traceCall(int call, long answer) {
         world.mix(31L * call + answer);
     }
 
@@ -219,16 +219,16 @@ public abstract class Program extends Node {
         return nanos() + time - time(clock);
     }
 
-    void cannotWrite(String path) {
-        says(
+    void logRefusedWrite(String path) {
+        log(
                 "the program wants to write "
                         + path
                         + ", which it cannot: it has its folder, and /tmp for itself");
     }
 
     /// Says something about the program in its log, once.
-    void says(String line) {
-        if (said.add(line)) {
+    void log(String line) {
+        if (logged.add(line)) {
             printed.errors.accept("ordeal: " + line);
         }
     }
@@ -239,25 +239,25 @@ public abstract class Program extends Node {
         return processes;
     }
 
-    Lives lives() {
-        return lives;
+    ProcessLifecycle lifecycle() {
+        return lifecycle;
     }
 
-    Turns turns() {
-        return turns;
+    TimeSlice timeSlice() {
+        return timeSlice;
     }
 
     /// Its last process has ended.
-    void over() {
+    void finish() {
         if (over) {
             return;
         }
         over = true;
-        machine.ends(this);
-        output.ends();
-        errors.ends();
+        machine.remove(this);
+        output.flushLastLine();
+        errors.flushLastLine();
         String unused = launched.awaitEnd();
-        filter.close();
+        notifier.close();
         if (!isDead()) {
             world.crash(this);
         }
@@ -269,13 +269,13 @@ public abstract class Program extends Node {
         if (!over) {
             List<LinuxProcess> killed = processes.alive();
             for (LinuxProcess each : killed) {
-                long unused = Linux.call(SystemCall.KILL, each.id, SIGKILL, 0);
+                long unused = Linux.call(SystemCall.KILL, each.hostPid, SIGKILL, 0);
             }
             for (LinuxProcess each : killed) {
                 each.awaitEnd();
-                processes.ended(each);
+                processes.markEnded(each);
             }
-            over();
+            finish();
         }
     }
 
@@ -304,13 +304,13 @@ public abstract class Program extends Node {
     /// Gives a process the lowest free descriptor for something new.
     ///
     /// @param flags may have `O_NONBLOCK` and `O_CLOEXEC`; `SOCK_NONBLOCK`, `EFD_CLOEXEC` and their like have the same values
-    Result openNew(LinuxThread thread, Description description, int flags) {
+    Result openNew(LinuxThread thread, FileDescription description, int flags) {
         description.nonblocking = (flags & O_NONBLOCK) != 0;
         return open(thread, description, (flags & O_CLOEXEC) != 0);
     }
 
     /// Opens both ends of something new, and writes their descriptors to an address.
-    Result openPair(LinuxThread thread, Description[] ends, int flags, long to) {
+    Result openPair(LinuxThread thread, FileDescription[] ends, int flags, long to) {
         if (!thread.process.hasRoomFor(2)) {
             ends[0].release();
             ends[1].release();
@@ -322,16 +322,15 @@ public abstract class Program extends Node {
         return OK;
     }
 
-    Result open(LinuxThread thread, Description description, boolean closesOnExec) {
-        return open(thread, description, closesOnExec, -1);
+    Result open(LinuxThread thread, FileDescription description, boolean cloexec) {
+        return open(thread, description, cloexec, -1);
     }
 
     /// Gives a process a descriptor of the kernel's.
-    Result openFile(LinuxThread thread, int file, boolean closesOnExec) {
-        int made = filter.add(thread.notification, file, closesOnExec, -1);
+    Result openFile(LinuxThread thread, int file, boolean cloexec) {
+        int made = notifier.addFd(thread.notification, file, cloexec, -1);
         if (made >= 0) {
-            thread.process.descriptors.close(
-                    made); // What is known of an earlier one with this number.
+            thread.process.fds.close(made); // What is known of an earlier one with this number.
         }
         return Result.ofRaw(made);
     }
@@ -339,10 +338,10 @@ public abstract class Program extends Node {
     /// Gives a process a descriptor for something that is answered here.
     ///
     /// @param at its number; negative: the lowest free one
-    Result open(LinuxThread thread, Description description, boolean closesOnExec, int at) {
-        int made = filter.add(thread.notification, description.lookalike(), closesOnExec, at);
+    Result open(LinuxThread thread, FileDescription description, boolean cloexec, int at) {
+        int made = notifier.addFd(thread.notification, description.lookalike(), cloexec, at);
         if (made >= 0) {
-            thread.process.descriptors.put(made, description, closesOnExec);
+            thread.process.fds.put(made, description, cloexec);
         } else {
             description.release();
         }

@@ -7,7 +7,7 @@ import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_POKEUSER;
 
 import dev.ordeal.virtual.kernel.abi.SystemCall;
 
-/// The registers of a thread that the [Tracer] has stopped, by their places among all.
+/// The registers of a thread that the [Ptrace] has stopped, by their places among all.
 final class Registers {
     /// The number of a call before it, and its answer after it.
     static final int ANSWER = 80;

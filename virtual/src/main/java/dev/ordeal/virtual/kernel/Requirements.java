@@ -50,7 +50,7 @@ public final class Requirements {
             Launcher launcher =
                     Launcher.start(
                             List.of("-f", SeccompFilter.ofTable(), "--", "/bin/sh"), Map.of());
-            Filter.of(launcher).close();
+            SeccompNotifier.of(launcher).close();
             launcher.kill();
             String unused = launcher.awaitEnd();
             return Optional.empty();

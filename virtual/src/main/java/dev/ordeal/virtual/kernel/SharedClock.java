@@ -23,14 +23,14 @@ final class SharedClock {
     }
 
     /// Shows the time of this program's machine from now on.
-    void turnBegins() {
+    void beginTurn() {
         long nanos = program.nanos();
         CLOCK.putLong(NOW, nanos).putLong(TURN_END, nanos + LONGEST_TURN);
         CLOCK.putLong(WALL_AHEAD, program.clock.wallNanos() - nanos);
     }
 
     /// Before a thread goes on: its call has taken time.
-    void tell() {
+    void publish() {
         CLOCK.putLong(NOW, Math.max(CLOCK.getLong(NOW), program.nanos()));
     }
 
@@ -40,6 +40,6 @@ final class SharedClock {
     }
 
     void catchUp(long nanos) {
-        program.passes(Math.clamp(nanos - program.nanos(), 0, MOST_AHEAD));
+        program.advanceClock(Math.clamp(nanos - program.nanos(), 0, MOST_AHEAD));
     }
 }

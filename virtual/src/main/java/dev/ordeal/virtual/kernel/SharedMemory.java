@@ -6,7 +6,7 @@ final class SharedMemory {
     static final int PAGE = 4096;
     static final int SIZE = 64 << 10;
 
-    static final int FILE = Linux.inMemory(new byte[SIZE]);
+    static final int FILE = Linux.memfd(new byte[SIZE]);
     static final Scratch BYTES = Linux.map(FILE, SIZE);
 
     private SharedMemory() {}

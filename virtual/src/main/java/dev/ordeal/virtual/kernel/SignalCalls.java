@@ -38,11 +38,11 @@ final class SignalCalls {
         if ((state(thread).pending() & thread.memory().i64(set)) != 0) {
             return BY_KERNEL;
         }
-        if (thread.isLate()) {
+        if (thread.hasTimedOut()) {
             return EAGAIN;
         }
         if (timeout != 0) {
-            thread.waitsUntil(program.nanos() + thread.memory().nanos(timeout));
+            thread.setDeadline(program.nanos() + thread.memory().nanos(timeout));
         }
         return pause(thread);
     }
@@ -54,9 +54,9 @@ final class SignalCalls {
     public Result signalfd4(LinuxThread thread, int fd, long mask, long sizemask, int flags) {
         long wanted = thread.memory().i64(mask);
         if (fd < 0) {
-            return program.openNew(thread, new SignalDescriptor(thread.process, wanted), flags);
+            return program.openNew(thread, new SignalFd(thread.process, wanted), flags);
         }
-        if (thread.process.descriptors.get(fd) instanceof SignalDescriptor signalfd) {
+        if (thread.process.fds.get(fd) instanceof SignalFd signalfd) {
             signalfd.wanted = wanted;
         }
         return BY_KERNEL;
@@ -73,7 +73,7 @@ final class SignalCalls {
         return kill(thread, tid, sig);
     }
 
-    /// Go preempts its own threads with `SIGURG`. They take turns anyway, so it is kept until one is in a [Spin].
+    /// Go preempts its own threads with `SIGURG`. They take turns anyway, so it is kept until one is in a [BusyLoop].
     public Result tgkill(LinuxThread thread, int tgid, int tid, int sig) {
         LinuxThread preempted = sig == SIGURG ? thread.process.thread(tid) : null;
         if (preempted == null) {
@@ -94,7 +94,7 @@ final class SignalCalls {
     private Result sendByKernel(LinuxThread thread) {
         return thread.resumeBy(() -> {
             boolean hasCalled = program.handover.resume(thread, BY_KERNEL);
-            program.signals.sentBy(thread.process);
+            program.signals.afterSignalFrom(thread.process);
             return hasCalled;
         });
     }
@@ -131,17 +131,17 @@ final class SignalCalls {
     /// Whether a signal ends a process: nobody handles it, and some thread lets it in.
     private static boolean isFatal(LinuxProcess process, int signal) {
         return process.threads.values().stream()
-                .anyMatch(each -> SignalState.of(process.id, each.id).isFatal(signal));
+                .anyMatch(each -> SignalState.of(process.hostPid, each.hostTid).isFatal(signal));
     }
 
     private static boolean isMeant(LinuxProcess by, LinuxProcess candidate, int to) {
         if (to > 0) {
-            return candidate.number == to || candidate.thread(to) != null;
+            return candidate.pid == to || candidate.thread(to) != null;
         }
-        return to == -1 ? candidate != by : candidate.group() == (to == 0 ? by.group() : -to);
+        return to == -1 ? candidate != by : candidate.pgid() == (to == 0 ? by.pgid() : -to);
     }
 
     private static SignalState state(LinuxThread thread) {
-        return SignalState.of(thread.process.id, thread.id);
+        return SignalState.of(thread.process.hostPid, thread.hostTid);
     }
 }

@@ -21,24 +21,24 @@ final class Signals {
     /// The next call of a stopped process would never come, and the whole run would wait for it.
     static boolean wouldStop(LinuxProcess process, int signal) {
         return SignalState.canStop(signal)
-                && SignalState.of(process.id, process.id).isStoppedBy(signal);
+                && SignalState.of(process.hostPid, process.hostPid).isStoppedBy(signal);
     }
 
     void send(LinuxProcess to, int signal) {
-        if (!to.over && Linux.call(SystemCall.KILL, to.id, signal, 0) >= 0) {
-            sent(to);
+        if (!to.over && Linux.call(SystemCall.KILL, to.hostPid, signal, 0) >= 0) {
+            afterSignal(to);
         }
     }
 
     /// As the kernel's own timers send them.
     ///
     /// @param thread the number of the thread that gets it; 0 for any
-    void ofTimer(LinuxProcess to, int thread, int signal, long value) {
+    void sendFromTimer(LinuxProcess to, int thread, int signal, long value) {
         if (signal == 0 || to.over) {
             return;
         }
         if (wouldStop(to, signal)) {
-            program.says(
+            program.log(
                     "unsupported signal "
                             + signal
                             + " of a timer, which would stop a process: ignored");
@@ -52,26 +52,30 @@ final class Signals {
         long from = INFORMATION.address;
         long unused =
                 receiver == null
-                        ? Linux.call(SystemCall.RT_SIGQUEUEINFO, to.id, signal, from)
+                        ? Linux.call(SystemCall.RT_SIGQUEUEINFO, to.hostPid, signal, from)
                         : Linux.call(
-                                SystemCall.RT_TGSIGQUEUEINFO, to.id, receiver.id, signal, from);
-        sent(to);
+                                SystemCall.RT_TGSIGQUEUEINFO,
+                                to.hostPid,
+                                receiver.hostTid,
+                                signal,
+                                from);
+        afterSignal(to);
     }
 
     /// After a signal was sent: the process ends, or its threads see to it.
-    void sent(LinuxProcess to) {
+    void afterSignal(LinuxProcess to) {
         if (to.over) {
             return;
         }
-        if (program.lives().isDying(to)) {
-            program.lives().ended(to);
+        if (program.lifecycle().isDying(to)) {
+            program.lifecycle().reap(to);
         } else {
             wake(to);
         }
     }
 
     /// The kernel has sent a signal for a process, to whomever. Those that it ends have ended before.
-    void sentBy(LinuxProcess sender) {
+    void afterSignalFrom(LinuxProcess sender) {
         for (LinuxProcess each : program.processes().alive()) {
             if (each != sender) {
                 wake(each);
@@ -85,14 +89,14 @@ final class Signals {
     private static void wake(LinuxProcess to) {
         to.signalsSent++;
         List.copyOf(to.threads.values()).forEach(LinuxThread::wake);
-        for (Description each : to.descriptors.all()) {
-            if (each instanceof SignalDescriptor) {
-                each.changed();
+        for (FileDescription each : to.fds.all()) {
+            if (each instanceof SignalFd) {
+                each.wakeWaiters();
             }
         }
     }
 
-    void tellsParent(LinuxProcess ended) {
+    void notifyParent(LinuxProcess ended) {
         LinuxProcess parent = ended.parent;
         if (parent != null && !parent.over) {
             parent.threads.values().forEach(LinuxThread::wake);
@@ -105,20 +109,21 @@ final class Signals {
     /// The kernel tells a parent just after the end of its child, if the parent wants to know.
     private static boolean hears(LinuxProcess parent) {
         long bit = SignalState.bit(SIGCHLD);
-        SignalState state = SignalState.of(parent.id, parent.id);
+        SignalState state = SignalState.of(parent.hostPid, parent.hostPid);
         if (((state.blocked() | state.caught()) & bit) == 0) {
             return false;
         }
         for (int looks = 0; looks < 2_000 && (state.shared() & bit) == 0; looks++) {
             Thread.onSpinWait();
-            state = SignalState.of(parent.id, parent.id);
+            state = SignalState.of(parent.hostPid, parent.hostPid);
         }
         return true;
     }
 
     /// A program writes where nobody reads.
-    void brokenPipe(LinuxThread thread) {
-        long unused = Linux.call(SystemCall.TGKILL, thread.process.id, thread.id, SIGPIPE);
+    void sendSigpipe(LinuxThread thread) {
+        long unused =
+                Linux.call(SystemCall.TGKILL, thread.process.hostPid, thread.hostTid, SIGPIPE);
         thread.process.signalsSent++;
     }
 }

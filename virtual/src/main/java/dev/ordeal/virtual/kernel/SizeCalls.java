@@ -42,9 +42,9 @@ final class SizeCalls {
         return resize(access.file(thread.process, fd), length);
     }
 
-    public Result fallocate(LinuxThread thread, int descriptor, int mode, long from, long len) {
+    public Result fallocate(LinuxThread thread, int fd, int mode, long from, long len) {
         long to = from + len;
-        OpenFile file = access.file(thread.process, descriptor);
+        OpenFile file = access.file(thread.process, fd);
         if (file == null || from < 0 || to <= from) {
             return BY_KERNEL;
         }
@@ -56,19 +56,19 @@ final class SizeCalls {
             return Errno.of(error);
         }
         if ((mode & ZEROES) != 0) {
-            program.disk.changes(file.disk(), from, to);
+            program.disk.beforeWrite(file.disk(), from, to);
         }
         boolean grows =
                 (mode & FALLOC_FL_KEEP_SIZE) == 0
-                        && to > DiskAccess.position(thread.process, descriptor, true);
+                        && to > DiskAccess.position(thread.process, fd, true);
         Result answer = grows ? resize(file, to) : BY_KERNEL;
         boolean isPlain = answer == BY_KERNEL && grows && mode == 0;
-        return isPlain && extended(thread.process, descriptor, to) ? OK : answer;
+        return isPlain && extend(thread.process, fd, to) ? OK : answer;
     }
 
     /// Makes a file longer without room on the real disk, which is mostly memory: each node of etcd reserves 128 MB at its start.
-    private static boolean extended(LinuxProcess process, int descriptor, long size) {
-        int copy = Linux.copy(process.handle, descriptor);
+    private static boolean extend(LinuxProcess process, int fd, long size) {
+        int copy = Linux.pidfdGetfd(process.pidfd, fd);
         long failure = Linux.call(SystemCall.FTRUNCATE, copy, size, 0);
         Linux.close(copy);
         return failure == 0;
@@ -80,8 +80,8 @@ final class SizeCalls {
             if (error != null) {
                 return Errno.of(error);
             }
-            program.disk.resizes(file.disk(), size);
-            view.changed(file.inode(), program.time(CLOCK_REALTIME));
+            program.disk.beforeTruncate(file.disk(), size);
+            view.touch(file.inode(), program.time(CLOCK_REALTIME));
         }
         return BY_KERNEL;
     }

@@ -27,7 +27,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// What sockets of all kinds have in common.
-abstract class Socket extends Description {
+abstract class Socket extends FileDescription {
 
     final Program program;
     final SocketOptions options = new SocketOptions();
@@ -124,7 +124,7 @@ abstract class Socket extends Description {
 
     // Options
 
-    Result option(LinuxThread thread, int level, int number, long to, long sizeAt) {
+    Result getsockopt(LinuxThread thread, int level, int number, long to, long sizeAt) {
         if (!hasLevel(level)) {
             return EOPNOTSUPP;
         }
@@ -158,14 +158,14 @@ abstract class Socket extends Description {
     }
 
     int protocol() {
-        if (!SocketName.isInternet(family)) {
+        if (!Sockaddr.isInternet(family)) {
             return 0;
         }
         return type == SOCK_STREAM ? IPPROTO_TCP : IPPROTO_UDP;
     }
 
     private boolean hasLevel(int level) {
-        if (level == SOL_SOCKET || !SocketName.isInternet(family)) {
+        if (level == SOL_SOCKET || !Sockaddr.isInternet(family)) {
             return level == SOL_SOCKET;
         }
         return level == IPPROTO_IP
@@ -173,9 +173,9 @@ abstract class Socket extends Description {
                 || (level == IPPROTO_IPV6 && family == AF_INET6);
     }
 
-    Result setOption(LinuxThread thread, int level, int number, long from, int size) {
+    Result setsockopt(LinuxThread thread, int level, int number, long from, int size) {
         if (!hasLevel(level)) {
-            return SocketName.isInternet(family) ? ENOPROTOOPT : EOPNOTSUPP;
+            return Sockaddr.isInternet(family) ? ENOPROTOOPT : EOPNOTSUPP;
         }
         SocketOption option = SocketOption.of(level, number);
         if (option == null) {
@@ -200,7 +200,7 @@ abstract class Socket extends Description {
         if (option.use == SocketOption.Use.IGNORED && options.number(option) != option.usual) {
             thread.logIgnored(option.name());
         }
-        follows(option);
+        apply(option);
         return OK;
     }
 
@@ -221,7 +221,7 @@ abstract class Socket extends Description {
     }
 
     /// An option has been set.
-    void follows(SocketOption option) {}
+    void apply(SocketOption option) {}
 
     @Override
     long readTimeoutNanos() {

@@ -55,7 +55,7 @@ final class SocketCalls {
         }
         // Linux, too, speaks plain TCP where several paths cannot be had.
         int spoken = protocol == IPPROTO_MPTCP ? IPPROTO_TCP : protocol;
-        if (SocketName.isInternet(domain) && spoken != 0 && spoken != socket.protocol()) {
+        if (Sockaddr.isInternet(domain) && spoken != 0 && spoken != socket.protocol()) {
             return thread.refuse("protocol " + protocol, EPROTONOSUPPORT);
         }
         return program.openNew(thread, socket, typeAndFlags);
@@ -64,9 +64,9 @@ final class SocketCalls {
     private @Nullable Socket create(LinuxProcess owner, int family, int type) {
         if (family == AF_UNIX) {
             boolean isKnown = type == SOCK_STREAM || type == SOCK_DGRAM || type == SOCK_SEQPACKET;
-            return isKnown ? new LocalSocket(owner, type) : null;
+            return isKnown ? new UnixSocket(owner, type) : null;
         }
-        if (!SocketName.isInternet(family)) {
+        if (!Sockaddr.isInternet(family)) {
             return null;
         }
         return switch (type) {
@@ -81,13 +81,13 @@ final class SocketCalls {
         if (domain != AF_UNIX) {
             return EOPNOTSUPP;
         }
-        LocalSocket[] ends = LocalSocket.pair(thread.process, typeAndFlags & TYPE_MASK);
+        UnixSocket[] ends = UnixSocket.pair(thread.process, typeAndFlags & TYPE_MASK);
         return program.openPair(thread, ends, typeAndFlags, sv);
     }
 
     /// Makes a call at a simulated socket. The kernel answers for its own descriptors, and for netlink.
     static Result at(LinuxThread thread, int sockfd, Function<Socket, Result> call) {
-        Description description = thread.process.descriptors.get(sockfd);
+        FileDescription description = thread.process.fds.get(sockfd);
         if (description instanceof Socket socket) {
             return call.apply(socket);
         }
@@ -132,7 +132,7 @@ final class SocketCalls {
         }
         byte[] peer = accepted.remoteName();
         if (peer != null) {
-            SocketName.put(thread.memory(), addr, addrlen, peer);
+            Sockaddr.put(thread.memory(), addr, addrlen, peer);
         }
         return program.openNew(thread, accepted, flags);
     }
@@ -154,19 +154,24 @@ final class SocketCalls {
         if (name == null) {
             return ENOTCONN;
         }
-        SocketName.put(thread.memory(), addr, addrlen, name);
+        Sockaddr.put(thread.memory(), addr, addrlen, name);
         return OK;
     }
 
     public Result getsockopt(
             LinuxThread thread, int sockfd, int level, int optname, long optval, long optlen) {
-        return at(thread, sockfd, socket -> socket.option(thread, level, optname, optval, optlen));
+        return at(
+                thread,
+                sockfd,
+                socket -> socket.getsockopt(thread, level, optname, optval, optlen));
     }
 
     public Result setsockopt(
             LinuxThread thread, int sockfd, int level, int optname, long optval, int optlen) {
         return at(
-                thread, sockfd, socket -> socket.setOption(thread, level, optname, optval, optlen));
+                thread,
+                sockfd,
+                socket -> socket.setsockopt(thread, level, optname, optval, optlen));
     }
 
     public Result shutdown(LinuxThread thread, int sockfd, int how) {

@@ -50,7 +50,7 @@ final class StatCalls {
         return ofDescriptor(
                 thread.process,
                 fd,
-                (file, origin) -> view.status(thread.process, file, statbuf, origin));
+                (file, origin) -> view.stat(thread.process, file, statbuf, origin));
     }
 
     public Result newfstatat(
@@ -60,7 +60,7 @@ final class StatCalls {
                 dirfd,
                 pathname,
                 flags,
-                (file, origin) -> view.status(thread.process, file, statbuf, origin));
+                (file, origin) -> view.stat(thread.process, file, statbuf, origin));
     }
 
     public Result statx(
@@ -70,7 +70,7 @@ final class StatCalls {
                 dirfd,
                 pathname,
                 flags,
-                (file, origin) -> view.extended(thread.process, file, statxbuf, mask, origin));
+                (file, origin) -> view.statx(thread.process, file, statxbuf, mask, origin));
     }
 
     private Result ofPath(LinuxProcess process, int dirfd, long pathname, int flags, Reply reply) {
@@ -84,22 +84,21 @@ final class StatCalls {
         String path = Paths.absolute(process, dirfd, name);
         boolean follows = (flags & AT_SYMLINK_NOFOLLOW) == 0;
         byte[] provided = program.equipment.files().get(path);
-        int file =
-                provided != null ? Linux.inMemory(provided) : FileView.find(process, path, follows);
+        int file = provided != null ? Linux.memfd(provided) : FileView.find(process, path, follows);
         if (file < 0) {
             return Errno.ofRaw(file);
         }
-        return replyAndClose(file, follows ? DescriptorFiles.at(process, path) : null, reply);
+        return replyAndClose(file, follows ? ProcFd.at(process, path) : null, reply);
     }
 
     private Result ofDescriptor(LinuxProcess process, int fd, Reply reply) {
-        int file = Linux.copy(process.handle, fd);
-        return file < 0 ? BY_KERNEL : replyAndClose(file, process.descriptors.get(fd), reply);
+        int file = Linux.pidfdGetfd(process.pidfd, fd);
+        return file < 0 ? BY_KERNEL : replyAndClose(file, process.fds.get(fd), reply);
     }
 
     /// @param simulated what the file stands in for; null if it is the kernel's
-    private Result replyAndClose(int file, @Nullable Description simulated, Reply reply) {
-        String path = simulated == null ? Linux.target("/proc/self/fd/" + file) : "";
+    private Result replyAndClose(int file, @Nullable FileDescription simulated, Reply reply) {
+        String path = simulated == null ? Linux.readlink("/proc/self/fd/" + file) : "";
         int inode = simulated instanceof Socket socket ? socket.inode() : 0;
         try {
             return reply.write(
@@ -111,14 +110,14 @@ final class StatCalls {
     }
 
     public Result getdents64(LinuxThread thread, int fd, long dirp, int count) {
-        int directory = Linux.copy(thread.process.handle, fd);
+        int directory = Linux.pidfdGetfd(thread.process.pidfd, fd);
         if (directory < 0) {
             return EBADF;
         }
         try {
-            return Linux.target("/proc/self/fd/" + directory).startsWith("/proc")
+            return Linux.readlink("/proc/self/fd/" + directory).startsWith("/proc")
                     ? BY_KERNEL
-                    : view.names(thread.process, fd, directory, dirp, count);
+                    : view.getdents(thread.process, fd, directory, dirp, count);
         } finally {
             Linux.close(directory);
         }
@@ -129,7 +128,7 @@ final class StatCalls {
     }
 
     public Result readlinkat(LinuxThread thread, int dirfd, long pathname, long buf, int bufsiz) {
-        return new DescriptorFiles(view).link(thread, dirfd, pathname, buf, bufsiz);
+        return new ProcFd(view).link(thread, dirfd, pathname, buf, bufsiz);
     }
 
     public Result statfs(LinuxThread thread, long pathname, long buf) {
@@ -142,7 +141,7 @@ final class StatCalls {
 
     private Result fileSystem(LinuxThread thread, String name, long buf) {
         String path = Paths.found(thread.process, name, true);
-        if (!path.startsWith("/") || KernelFiles.isKernels(path)) {
+        if (!path.startsWith("/") || ProcFs.isKernels(path)) {
             return BY_KERNEL;
         }
         long free = program.disk.isFull() ? 0 : BLOCKS / 2;

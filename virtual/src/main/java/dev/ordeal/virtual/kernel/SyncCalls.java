@@ -52,7 +52,7 @@ final class SyncCalls {
     private Result afterWaiting(LinuxThread thread, Supplier<Result> sync) {
         if (program.disk.holds()) {
             thread.waitsForDisk = true;
-            thread.looksAgainIn(1_000_000);
+            thread.retryIn(1_000_000);
             return BLOCKED;
         }
         if (access.mustWait(thread, program.disk.extraNanos() + program.syncNanos())) {
@@ -67,17 +67,17 @@ final class SyncCalls {
     }
 
     private Result syncAll() {
-        program.disk.synced();
+        program.disk.sync();
         return OK;
     }
 
-    private Result syncFile(LinuxProcess process, int descriptor) {
-        OpenFile file = access.file(process, descriptor);
+    private Result syncFile(LinuxProcess process, int fd) {
+        OpenFile file = access.file(process, fd);
         if (file != null) {
-            program.disk.synced(file.disk());
+            program.disk.fsync(file.disk());
             return OK;
         }
-        return process.hasOpen(descriptor) ? OK : EBADF;
+        return process.hasOpen(fd) ? OK : EBADF;
     }
 
     private Result syncMemory(LinuxProcess process, long from, long to) {
@@ -86,7 +86,7 @@ final class SyncCalls {
         }
         for (MemoryMap.Region each : access.sharedFiles(process)) {
             if (each.overlaps(from, to)) {
-                program.disk.synced(access.file(each), each.inFile(from), each.inFile(to));
+                program.disk.msync(access.file(each), each.inFile(from), each.inFile(to));
             }
         }
         return OK;

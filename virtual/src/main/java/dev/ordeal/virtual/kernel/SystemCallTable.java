@@ -42,23 +42,23 @@ final class SystemCallTable {
                     refusedQuietly(EPERM).note("only the fault `clock` sets the clock");
             case CLONE -> simulated(ProcessCalls.class);
             case CLONE3 -> refusedQuietly(ENOSYS).note("C libraries fall back to `clone`");
-            case CLOSE -> simulated(DescriptorCalls.class);
-            case CLOSE_RANGE -> simulated(DescriptorCalls.class);
+            case CLOSE -> simulated(FdCalls.class);
+            case CLOSE_RANGE -> simulated(FdCalls.class);
             case CONNECT -> simulated(SocketCalls.class);
             case COPY_FILE_RANGE -> simulated(CopyCalls.class);
             case CREAT -> simulated(OpenCalls.class);
             case DELETE_MODULE -> refused(ENOSYS);
-            case DUP -> simulated(DescriptorCalls.class);
-            case DUP2 -> simulated(DescriptorCalls.class);
-            case DUP3 -> simulated(DescriptorCalls.class);
+            case DUP -> simulated(FdCalls.class);
+            case DUP2 -> simulated(FdCalls.class);
+            case DUP3 -> simulated(FdCalls.class);
             case EPOLL_CREATE -> simulated(PollCalls.class);
             case EPOLL_CREATE1 -> simulated(PollCalls.class);
             case EPOLL_CTL -> simulated(PollCalls.class);
             case EPOLL_PWAIT -> simulated(PollCalls.class);
             case EPOLL_PWAIT2 -> simulated(PollCalls.class);
             case EPOLL_WAIT -> simulated(PollCalls.class);
-            case EVENTFD -> simulated(DescriptorCalls.class);
-            case EVENTFD2 -> simulated(DescriptorCalls.class);
+            case EVENTFD -> simulated(FdCalls.class);
+            case EVENTFD2 -> simulated(FdCalls.class);
             case EXECVE -> simulated(ProcessCalls.class);
             case EXECVEAT -> simulated(ProcessCalls.class);
             case EXIT -> simulated(ProcessCalls.class);
@@ -78,12 +78,12 @@ final class SystemCallTable {
             case FCHMODAT2 -> refused(ENOSYS);
             case FCHOWN -> passed();
             case FCHOWNAT -> passed();
-            case FCNTL -> simulated(DescriptorCalls.class);
+            case FCNTL -> simulated(FdCalls.class);
             case FDATASYNC -> simulated(SyncCalls.class, Cost.DISK);
             case FGETXATTR -> notIntercepted();
             case FINIT_MODULE -> refused(ENOSYS);
             case FLISTXATTR -> notIntercepted();
-            case FLOCK -> simulated(DescriptorCalls.class);
+            case FLOCK -> simulated(FdCalls.class);
             case FORK -> simulated(ProcessCalls.class);
             case FREMOVEXATTR -> passed();
             case FSCONFIG -> refused(ENOSYS);
@@ -134,8 +134,8 @@ final class SystemCallTable {
             case GETXATTR -> notIntercepted();
             case INIT_MODULE -> refused(ENOSYS);
             case INOTIFY_ADD_WATCH -> passed();
-            case INOTIFY_INIT -> simulated(DescriptorCalls.class);
-            case INOTIFY_INIT1 -> simulated(DescriptorCalls.class);
+            case INOTIFY_INIT -> simulated(FdCalls.class);
+            case INOTIFY_INIT1 -> simulated(FdCalls.class);
             case INOTIFY_RM_WATCH -> passed();
             case IO_CANCEL -> refused(ENOSYS);
             case IO_DESTROY -> refused(ENOSYS);
@@ -149,7 +149,7 @@ final class SystemCallTable {
                     refused(ENOSYS)
                             .note(
                                     "the kernel would work beside virtual time; most programs fall back to epoll and threads");
-            case IOCTL -> simulated(DescriptorCalls.class);
+            case IOCTL -> simulated(FdCalls.class);
             case IOPERM -> refused(ENOSYS);
             case IOPL -> refused(ENOSYS);
             case IOPRIO_GET -> passed();
@@ -241,8 +241,8 @@ final class SystemCallTable {
             case PIDFD_GETFD -> refused(ENOSYS);
             case PIDFD_OPEN -> refusedQuietly(ENOSYS).note("runtimes fall back to `wait4`");
             case PIDFD_SEND_SIGNAL -> refused(ENOSYS);
-            case PIPE -> simulated(DescriptorCalls.class);
-            case PIPE2 -> simulated(DescriptorCalls.class);
+            case PIPE -> simulated(FdCalls.class);
+            case PIPE2 -> simulated(FdCalls.class);
             case PIVOT_ROOT -> passed();
             case PKEY_ALLOC -> notIntercepted();
             case PKEY_FREE -> notIntercepted();

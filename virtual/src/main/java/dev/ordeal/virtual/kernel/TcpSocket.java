@@ -70,7 +70,7 @@ final class TcpSocket extends Socket implements Batchable {
     private TcpSocket(TcpSocket listening, Endpoint connection) {
         this(listening.program, listening.family());
         options.inherit(listening.options);
-        connected(connection);
+        attach(connection);
         toldOfAnswer = true;
     }
 
@@ -78,16 +78,16 @@ final class TcpSocket extends Socket implements Batchable {
         return program.network();
     }
 
-    private void connected(Endpoint to) {
+    private void attach(Endpoint to) {
         connection = to;
-        to.waiters.add(this::changed);
-        follows(SocketOption.SO_KEEPALIVE);
+        to.waiters.add(this::wakeWaiters);
+        apply(SocketOption.SO_KEEPALIVE);
     }
 
     @Override
-    void follows(SocketOption option) {
+    void apply(SocketOption option) {
         if (connection != null) {
-            connection.givesUpAfter(options.unansweredNanos(), options.silenceNanos());
+            connection.setTimeouts(options.unansweredNanos(), options.silenceNanos());
         }
     }
 
@@ -95,10 +95,10 @@ final class TcpSocket extends Socket implements Batchable {
 
     @Override
     Result bind(LinuxThread thread, long name, int size) {
-        if (SocketName.family(thread.memory(), name) != family()) {
+        if (Sockaddr.family(thread.memory(), name) != family()) {
             return EAFNOSUPPORT;
         }
-        InetSocketAddress at = SocketName.internet(thread.memory(), name);
+        InetSocketAddress at = Sockaddr.internet(thread.memory(), name);
         if (hasPort() || !speaks(anywhere(), at)) {
             return EINVAL;
         }
@@ -147,7 +147,7 @@ final class TcpSocket extends Socket implements Batchable {
         try {
             listener = net().listen(program, binding(bound == null ? anywhere() : bound), backlog);
             bound = listener.local;
-            listener.waiters.add(this::changed);
+            listener.waiters.add(this::wakeWaiters);
             return OK;
         } catch (CodedException e) {
             return Errno.of(e.code);
@@ -177,17 +177,17 @@ final class TcpSocket extends Socket implements Batchable {
             return ECONNRESET; // Another thread has ended the attempt.
         }
         if (begins) {
-            if (SocketName.family(thread.memory(), name) != family()) {
+            if (Sockaddr.family(thread.memory(), name) != family()) {
                 return EAFNOSUPPORT;
             }
-            InetSocketAddress to = SocketName.internet(thread.memory(), name);
+            InetSocketAddress to = Sockaddr.internet(thread.memory(), name);
             if (!speaks(bound == null ? anywhere() : bound, to)) {
                 return ENETUNREACH;
             }
             toldOfAnswer = false;
             failed = false;
             try {
-                connected(net().connect(program, bound, to));
+                attach(net().connect(program, bound, to));
             } catch (CodedException e) {
                 return Errno.of(e.code);
             }
@@ -200,13 +200,13 @@ final class TcpSocket extends Socket implements Batchable {
         if (nonblocking) {
             return begins ? EINPROGRESS : EALREADY;
         }
-        if (thread.isLate()) {
+        if (thread.hasTimedOut()) {
             return EINPROGRESS;
         }
         if (writeTimeoutNanos() > 0) {
-            thread.waitsUntil(program.nanos() + writeTimeoutNanos());
+            thread.setDeadline(program.nanos() + writeTimeoutNanos());
         }
-        wakes(thread.waker);
+        addWaiter(thread.waker);
         return BLOCKED;
     }
 
@@ -237,14 +237,14 @@ final class TcpSocket extends Socket implements Batchable {
 
     @Override
     byte[] localName() {
-        return SocketName.of(family(), connection == null ? bound : connection.local);
+        return Sockaddr.of(family(), connection == null ? bound : connection.local);
     }
 
     @Override
     byte @Nullable [] remoteName() {
         return connection == null || !connection.isAnswered()
                 ? null
-                : SocketName.of(family(), connection.remote);
+                : Sockaddr.of(family(), connection.remote);
     }
 
     // The connection
@@ -391,7 +391,7 @@ final class TcpSocket extends Socket implements Batchable {
         }
         if (input) {
             inputShut = true;
-            changed();
+            wakeWaiters();
         }
         if (output) {
             connection.shutOutput();

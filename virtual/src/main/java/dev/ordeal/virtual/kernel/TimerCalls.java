@@ -23,12 +23,12 @@ final class TimerCalls {
     }
 
     public Result timerfd_create(LinuxThread thread, int clockid, int flags) {
-        return program.openNew(thread, new Alarm(program, clockid, () -> {}), flags);
+        return program.openNew(thread, new IntervalTimer(program, clockid, () -> {}), flags);
     }
 
     public Result timerfd_settime(
             LinuxThread thread, int fd, int flags, long newValue, long oldValue) {
-        return thread.process.descriptors.get(fd) instanceof Alarm timer
+        return thread.process.fds.get(fd) instanceof IntervalTimer timer
                 ? timer.set(thread.memory(), flags, newValue, oldValue)
                 : EINVAL;
     }
@@ -42,9 +42,9 @@ final class TimerCalls {
         int id = process.timers.size();
         Runnable notify =
                 sevp == 0
-                        ? () -> program.signals.ofTimer(process, 0, SIGALRM, id)
+                        ? () -> program.signals.sendFromTimer(process, 0, SIGALRM, id)
                         : notification(process, sevp);
-        process.timers.add(new Alarm(program, clockid, notify));
+        process.timers.add(new IntervalTimer(program, clockid, notify));
         thread.memory().putInt(timerid, id);
         return OK;
     }
@@ -55,7 +55,7 @@ final class TimerCalls {
         int signal = how == SIGEV_NONE ? 0 : event.getInt(Sigevent.SIGEV_SIGNO);
         int tid = how == SIGEV_THREAD_ID ? event.getInt(Sigevent.SIGEV_NOTIFY_THREAD_ID) : 0;
         long value = event.getLong(Sigevent.SIGEV_VALUE);
-        return () -> program.signals.ofTimer(process, tid, signal, value);
+        return () -> program.signals.sendFromTimer(process, tid, signal, value);
     }
 
     public Result timer_settime(
@@ -86,7 +86,7 @@ final class TimerCalls {
     }
 
     public Result alarm(LinuxThread thread, int seconds) {
-        Alarm timer = realTimer(thread.process);
+        IntervalTimer timer = realTimer(thread.process);
         long left = timer.left();
         timer.set(Integer.toUnsignedLong(seconds) * 1_000_000_000L, 0);
         return Result.of(Math.ceilDiv(left, 1_000_000_000L));
@@ -96,7 +96,7 @@ final class TimerCalls {
         if (which != ITIMER_REAL) {
             thread.logIgnored("a timer of CPU time, as profilers use");
         } else if (currValue != 0) {
-            Alarm timer = realTimer(thread.process);
+            IntervalTimer timer = realTimer(thread.process);
             thread.memory().putMicros(currValue + Itimerval.IT_INTERVAL, timer.everyNanos());
             thread.memory().putMicros(currValue + Itimerval.IT_VALUE, timer.left());
         }
@@ -114,10 +114,10 @@ final class TimerCalls {
         return result;
     }
 
-    private Alarm realTimer(LinuxProcess process) {
+    private IntervalTimer realTimer(LinuxProcess process) {
         if (process.alarm == null) {
             process.alarm =
-                    new Alarm(
+                    new IntervalTimer(
                             program, CLOCK_MONOTONIC, () -> program.signals.send(process, SIGALRM));
         }
         return process.alarm;

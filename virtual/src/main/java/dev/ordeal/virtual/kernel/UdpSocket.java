@@ -19,7 +19,7 @@ import static dev.ordeal.virtual.kernel.abi.Sockets.IPV6_PKTINFO;
 import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_PEEK;
 import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_DGRAM;
 
-import dev.ordeal.virtual.kernel.Envelope.Note;
+import dev.ordeal.virtual.kernel.Envelope.Cmsg;
 import dev.ordeal.virtual.kernel.Memory.Iovec;
 import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
@@ -49,15 +49,15 @@ final class UdpSocket extends Socket {
         super(program, family, SOCK_DGRAM);
         host = program.host;
         packets = program.network().datagrams(program);
-        packets.waiters.add(this::changed);
+        packets.waiters.add(this::wakeWaiters);
     }
 
     @Override
     Result bind(LinuxThread thread, long name, int size) {
-        if (SocketName.family(thread.memory(), name) != family()) {
+        if (Sockaddr.family(thread.memory(), name) != family()) {
             return EAFNOSUPPORT;
         }
-        InetSocketAddress at = SocketName.internet(thread.memory(), name);
+        InetSocketAddress at = Sockaddr.internet(thread.memory(), name);
         return hasPort() || !speaks(anywhere(), at) ? EINVAL : bind(at);
     }
 
@@ -80,7 +80,7 @@ final class UdpSocket extends Socket {
     /// Gives it a port if it has none.
     ///
     /// @return an error if it cannot send there
-    private Result preparesFor(InetSocketAddress to) {
+    private Result autobind(InetSocketAddress to) {
         if (!speaks(hasPort() ? packets.local() : anywhere(), to)) {
             return family() == AF_INET ? EAFNOSUPPORT : ENETUNREACH;
         }
@@ -89,12 +89,12 @@ final class UdpSocket extends Socket {
 
     @Override
     Result connect(LinuxThread thread, long name, int size) {
-        if (SocketName.family(thread.memory(), name) == 0) {
+        if (Sockaddr.family(thread.memory(), name) == 0) {
             packets.connect(null);
             return OK;
         }
-        InetSocketAddress to = SocketName.internet(thread.memory(), name);
-        Result prepared = preparesFor(to);
+        InetSocketAddress to = Sockaddr.internet(thread.memory(), name);
+        Result prepared = autobind(to);
         if (prepared instanceof Value) {
             packets.connect(to);
         }
@@ -108,15 +108,15 @@ final class UdpSocket extends Socket {
         // A connected socket knows by which interface it sends.
         if (to != null && local.getAddress().isAnyLocalAddress()) {
             InetAddress own = host.source(to.getAddress());
-            return SocketName.of(family(), new InetSocketAddress(own, local.getPort()));
+            return Sockaddr.of(family(), new InetSocketAddress(own, local.getPort()));
         }
-        return SocketName.of(family(), packets.isBound() ? local : null);
+        return Sockaddr.of(family(), packets.isBound() ? local : null);
     }
 
     @Override
     byte @Nullable [] remoteName() {
         InetSocketAddress to = packets.peer();
-        return to == null ? null : SocketName.of(family(), to);
+        return to == null ? null : Sockaddr.of(family(), to);
     }
 
     @Override
@@ -139,7 +139,7 @@ final class UdpSocket extends Socket {
     Result shutdown(boolean input, boolean output) {
         inputShut |= input;
         outputShut |= output;
-        changed();
+        wakeWaiters();
         return packets.peer() == null ? ENOTCONN : OK;
     }
 
@@ -161,40 +161,40 @@ final class UdpSocket extends Socket {
         if ((flags & MSG_PEEK) == 0) {
             packets.drop();
         }
-        envelope.sender = SocketName.of(family(), packet.from());
+        envelope.sender = Sockaddr.of(family(), packet.from());
         envelope.packetSize = packet.bytes().length;
-        describe(packet, envelope.notes);
+        describe(packet, envelope.cmsgs);
         return Result.of(Math.min(packet.bytes().length, Memory.size(to)));
     }
 
     /// Adds what the program's options ask for, in the order of Linux.
-    private void describe(Datagrams.Packet packet, List<Note> notes) {
+    private void describe(Datagrams.Packet packet, List<Cmsg> cmsgs) {
         long nanos = packet.wallNanos() % SECOND;
         int seconds = (int) (packet.wallNanos() / SECOND);
         if (options.isOn(SocketOption.SO_TIMESTAMPNS)) {
-            notes.add(
-                    note(
+            cmsgs.add(
+                    cmsg(
                             SocketOption.SO_TIMESTAMPNS,
                             SocketOptions.ints(seconds, 0, (int) nanos, 0)));
         } else if (options.isOn(SocketOption.SO_TIMESTAMP)) {
-            notes.add(
-                    note(
+            cmsgs.add(
+                    cmsg(
                             SocketOption.SO_TIMESTAMP,
                             SocketOptions.ints(seconds, 0, (int) (nanos / 1_000), 0)));
         }
         InetAddress at = packet.to();
         byte[] device = SocketOptions.ints(at.isLoopbackAddress() ? 1 : 2);
         if (options.isOn(SocketOption.IPV6_RECVPKTINFO)) {
-            byte[] info = ByteBuffer.allocate(20).put(SocketName.asIpv6(at)).put(device).array();
-            notes.add(new Note(IPPROTO_IPV6, IPV6_PKTINFO, info));
+            byte[] info = ByteBuffer.allocate(20).put(Sockaddr.asIpv6(at)).put(device).array();
+            cmsgs.add(new Cmsg(IPPROTO_IPV6, IPV6_PKTINFO, info));
         }
         byte[] hops = SocketOptions.ints(SocketOption.IP_TTL.usual);
         if (Host.isIpv6(at)) {
             if (options.isOn(SocketOption.IPV6_RECVHOPLIMIT)) {
-                notes.add(new Note(IPPROTO_IPV6, IPV6_HOPLIMIT, hops));
+                cmsgs.add(new Cmsg(IPPROTO_IPV6, IPV6_HOPLIMIT, hops));
             }
             if (options.isOn(SocketOption.IPV6_RECVTCLASS)) {
-                notes.add(new Note(IPPROTO_IPV6, SocketOption.IPV6_TCLASS.number, new byte[4]));
+                cmsgs.add(new Cmsg(IPPROTO_IPV6, SocketOption.IPV6_TCLASS.number, new byte[4]));
             }
             return;
         }
@@ -202,21 +202,21 @@ final class UdpSocket extends Socket {
             InetAddress own =
                     host.has(at) ? at : host.address; // A group is no address to answer from.
             ByteBuffer info = ByteBuffer.allocate(12).put(device);
-            notes.add(
-                    note(
+            cmsgs.add(
+                    cmsg(
                             SocketOption.IP_PKTINFO,
                             info.put(own.getAddress()).put(at.getAddress()).array()));
         }
         if (options.isOn(SocketOption.IP_RECVTTL)) {
-            notes.add(new Note(IPPROTO_IP, SocketOption.IP_TTL.number, hops));
+            cmsgs.add(new Cmsg(IPPROTO_IP, SocketOption.IP_TTL.number, hops));
         }
         if (options.isOn(SocketOption.IP_RECVTOS)) {
-            notes.add(new Note(IPPROTO_IP, SocketOption.IP_TOS.number, new byte[1]));
+            cmsgs.add(new Cmsg(IPPROTO_IP, SocketOption.IP_TOS.number, new byte[1]));
         }
     }
 
-    private static Note note(SocketOption option, byte[] data) {
-        return new Note(option.level, option.number, data);
+    private static Cmsg cmsg(SocketOption option, byte[] data) {
+        return new Cmsg(option.level, option.number, data);
     }
 
     // Sending
@@ -232,8 +232,8 @@ final class UdpSocket extends Socket {
     }
 
     /// @param named null: to its peer
-    /// @param notes can choose the address from which it is sent
-    Result send(byte[] bytes, @Nullable InetSocketAddress named, List<Note> notes) {
+    /// @param cmsgs can choose the address from which it is sent
+    Result send(byte[] bytes, @Nullable InetSocketAddress named, List<Cmsg> cmsgs) {
         InetSocketAddress to = named == null ? packets.peer() : named;
         if (to == null) {
             return EDESTADDRREQ;
@@ -241,11 +241,11 @@ final class UdpSocket extends Socket {
         if (outputShut) {
             return EPIPE_WITHOUT_SIGNAL;
         }
-        Result prepared = preparesFor(to);
+        Result prepared = autobind(to);
         if (prepared instanceof Errno) {
             return prepared;
         }
-        InetAddress source = source(notes);
+        InetAddress source = source(cmsgs);
         boolean isChosen = !source.isAnyLocalAddress();
         if (!host.has(source)
                 || (isChosen && Host.isIpv6(source) != Host.isIpv6(to.getAddress()))) {
@@ -259,9 +259,9 @@ final class UdpSocket extends Socket {
         }
     }
 
-    private InetAddress source(List<Note> notes) {
+    private InetAddress source(List<Cmsg> cmsgs) {
         InetAddress chosen = Host.ANY;
-        for (Note each : notes) {
+        for (Cmsg each : cmsgs) {
             if (each.is(IPPROTO_IP, SocketOption.IP_PKTINFO.number)) {
                 chosen = address(each.data(), 4, 4);
             } else if (each.is(IPPROTO_IPV6, IPV6_PKTINFO)) {
@@ -273,14 +273,14 @@ final class UdpSocket extends Socket {
 
     /// Missing bytes count as zeros.
     private static InetAddress address(byte[] bytes, int from, int size) {
-        return SocketName.address(
+        return Sockaddr.address(
                 Arrays.copyOfRange(Arrays.copyOf(bytes, from + size), from, from + size));
     }
 
     // Groups
 
     @Override
-    void follows(SocketOption option) {
+    void apply(SocketOption option) {
         switch (option) {
             case IP_ADD_MEMBERSHIP, IPV6_ADD_MEMBERSHIP, MCAST_JOIN_GROUP, IPV6_MCAST_JOIN_GROUP ->
                     packets.groups.add(group(option));
@@ -300,7 +300,7 @@ final class UdpSocket extends Socket {
         return switch (option) {
             case IP_ADD_MEMBERSHIP, IP_DROP_MEMBERSHIP -> address(request, 0, 4);
             case IPV6_ADD_MEMBERSHIP, IPV6_DROP_MEMBERSHIP -> address(request, 0, 16);
-            default -> SocketName.internet(Arrays.copyOfRange(request, 8, 32)).getAddress();
+            default -> Sockaddr.internet(Arrays.copyOfRange(request, 8, 32)).getAddress();
         };
     }
 

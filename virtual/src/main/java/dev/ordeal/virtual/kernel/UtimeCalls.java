@@ -70,11 +70,11 @@ final class UtimeCalls {
         boolean follows = (flags & AT_SYMLINK_NOFOLLOW) == 0;
         int file =
                 pathname == 0
-                        ? Linux.copy(thread.process.handle, dirfd)
+                        ? Linux.pidfdGetfd(thread.process.pidfd, dirfd)
                         : FileView.find(
                                 thread.process, Paths.argument(thread, dirfd, pathname), follows);
         if (file >= 0) {
-            view.sets(FileView.inode(file), mtime, program.time(CLOCK_REALTIME));
+            view.setMtime(FileView.inode(file), mtime, program.time(CLOCK_REALTIME));
             Linux.close(file);
         }
         return BY_KERNEL;

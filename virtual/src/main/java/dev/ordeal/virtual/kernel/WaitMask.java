@@ -26,10 +26,11 @@ record WaitMask(long address, int call, long first, long second) {
     void suspend(LinuxThread thread) {
         thread.suspendedBy = this;
         thread.holdAfterAnswer(() -> {
-            Registers.set(thread.id, Registers.NEXT_INSTRUCTION, thread.returnsTo - CALL_BYTES);
-            Registers.set(thread.id, Registers.ANSWER, SystemCall.RT_SIGSUSPEND.number);
-            Registers.set(thread.id, Registers.FIRST_ARGUMENT, address);
-            Registers.set(thread.id, Registers.SECOND_ARGUMENT, Long.BYTES);
+            Registers.set(
+                    thread.hostTid, Registers.NEXT_INSTRUCTION, thread.returnsTo - CALL_BYTES);
+            Registers.set(thread.hostTid, Registers.ANSWER, SystemCall.RT_SIGSUSPEND.number);
+            Registers.set(thread.hostTid, Registers.FIRST_ARGUMENT, address);
+            Registers.set(thread.hostTid, Registers.SECOND_ARGUMENT, Long.BYTES);
         });
     }
 
@@ -37,9 +38,9 @@ record WaitMask(long address, int call, long first, long second) {
     void resume(LinuxThread thread) {
         thread.suspendedBy = null;
         thread.holdAfterAnswer(() -> {
-            Registers.set(thread.id, Registers.CALL, call);
-            Registers.set(thread.id, Registers.FIRST_ARGUMENT, first);
-            Registers.set(thread.id, Registers.SECOND_ARGUMENT, second);
+            Registers.set(thread.hostTid, Registers.CALL, call);
+            Registers.set(thread.hostTid, Registers.FIRST_ARGUMENT, first);
+            Registers.set(thread.hostTid, Registers.SECOND_ARGUMENT, second);
         });
     }
 }

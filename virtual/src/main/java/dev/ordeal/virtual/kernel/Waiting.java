@@ -28,7 +28,7 @@ final class Waiting {
     /// @throws IllegalStateException if it has taken too long
     void pause(int thread, String wanted) {
         if (++looks <= QUICK_LOOKS) {
-            Linux.giveWay();
+            Linux.schedYield();
         } else if ((looks - QUICK_LOOKS) * PAUSE <= mostNanos) {
             Linux.sleep(PAUSE);
         } else {

@@ -37,10 +37,10 @@ public final class Disk {
     /// When the kernel next writes a mapped file by itself, at the earliest.
     private long mappedWritten = Long.MAX_VALUE;
 
-    /// Whether it hears of each moment at which a program [runs][#runs].
+    /// Whether it hears of each moment at which a program [runs][#beforeTurn].
     private boolean hearsOfRuns;
 
-    private final BadMoment badMoment = new BadMoment();
+    private final CrashPoint crashPoint = new CrashPoint();
     private Duration extra = Duration.ZERO;
     private boolean full;
     private boolean failing;
@@ -93,12 +93,12 @@ public final class Disk {
     }
 
     /// Lets a file survive what happens to this disk: what a program writes there is for whoever tests it.
-    public void spares(Path path) {
+    public void spare(Path path) {
         elsewhere.add(path);
     }
 
     /// Leaves a folder to the memory of the machine: the faults of the disk spare it, and a loss of power empties it.
-    public void keepsInMemory(Path folder) {
+    public void keepInMemory(Path folder) {
         memory = folder;
     }
 
@@ -122,17 +122,17 @@ public final class Disk {
 
     /// From now on a program that has made a name safe is held before its next sync, until [#losePower].
     public void seekBadMoment() {
-        badMoment.seek();
+        crashPoint.seek();
     }
 
     /// Whether a program is held.
     public boolean isAtBadMoment() {
-        return badMoment.isReached();
+        return crashPoint.isReached();
     }
 
     /// Lets the program go on if it is not held yet.
     public void stopSeeking() {
-        badMoment.stopSeeking();
+        crashPoint.stopSeeking();
     }
 
     /// What the machine finds when it starts again after a loss of power. Its processes have ended before. Half of the losses undo everything
@@ -147,16 +147,16 @@ public final class Disk {
     ///
     /// @param kept how much of what was not safe has reached the disk all the same, from 0 to 1
     public String losePower(double kept) {
-        badMoment.over();
+        crashPoint.over();
         if (hearsOfRuns) {
-            runs();
+            beforeTurn();
         }
         Map<Path, Long> sizes = new TreeMap<>();
         List<String> lost = new ArrayList<>();
         work(() -> {
             names.writePart(nanos.getAsLong(), kept, random);
             for (DiskFile file : new LinkedHashSet<>(files.values())) {
-                file.ages();
+                file.age();
                 if (Files.isRegularFile(file.path) && file.isDirty()) {
                     sizes.put(file.path, Files.size(file.path));
                     file.restore(file.path.toFile(), kept);
@@ -192,13 +192,13 @@ public final class Disk {
 
     /// A program goes on, and may write to mapped files unseen. Those that the kernel has written meanwhile are safe as they are now. Where
     /// nobody tells the disk of this, mapped files are safe only after a sync.
-    public void runs() {
+    public void beforeTurn() {
         hearsOfRuns = true;
         if (nanos.getAsLong() >= mappedWritten) {
             mappedWritten = Long.MAX_VALUE;
             work(() -> {
                 for (DiskFile file : files.values()) {
-                    mappedWritten = Math.min(mappedWritten, file.agesMapped());
+                    mappedWritten = Math.min(mappedWritten, file.ageMapped());
                 }
             });
         }
@@ -233,7 +233,7 @@ public final class Disk {
     }
 
     /// A file is opened to be written.
-    public void opens(Path path, boolean creates, boolean truncates) {
+    public void beforeOpen(Path path, boolean creates, boolean truncates) {
         if (isElsewhere(path)) {
             return;
         }
@@ -241,11 +241,11 @@ public final class Disk {
             if (Files.isRegularFile(path)) {
                 DiskFile file = file(path);
                 if (truncates) {
-                    resizes(file, 0);
+                    beforeTruncate(file, 0);
                 }
             } else if (creates && !Files.exists(path)) {
                 files.remove(path);
-                names.creates(nanos.getAsLong(), path);
+                names.create(nanos.getAsLong(), path);
             }
         });
     }
@@ -283,7 +283,7 @@ public final class Disk {
 
     /// Whether a program that is about to sync has to wait: look again after a moment. It waits for a loss of power.
     public boolean holds() {
-        return badMoment.holds();
+        return crashPoint.holds();
     }
 
     public void checkSync() throws IOException {
@@ -293,111 +293,111 @@ public final class Disk {
     }
 
     /// Bytes of a file are about to change; `to` is exclusive.
-    public void changes(DiskFile file, long from, long to) {
-        work(() -> file.changes(from, to));
+    public void beforeWrite(DiskFile file, long from, long to) {
+        work(() -> file.beforeWrite(from, to));
     }
 
     /// A file is about to be cut, or to grow by zeros.
-    public void resizes(DiskFile file, long length) {
+    public void beforeTruncate(DiskFile file, long length) {
         work(() -> {
-            DiskFile.Cut cut = file.resizes(length);
+            DiskFile.Cut cut = file.beforeTruncate(length);
             if (cut != null) {
-                names.cuts(nanos.getAsLong(), cut);
+                names.truncate(nanos.getAsLong(), cut);
             }
         });
     }
 
     /// Bytes are about to change by a write that is a sync of its own bytes, as with `O_DSYNC`.
-    public void writesThrough(DiskFile file, long from, long to) {
+    public void beforeSyncedWrite(DiskFile file, long from, long to) {
         work(() -> {
-            file.writesThrough(from, to);
+            file.beforeSyncedWrite(from, to);
             if (!file.isElsewhere) {
-                syncedNames();
+                syncNames();
             }
         });
     }
 
     /// Everything is synced.
-    public void synced() {
+    public void sync() {
         work(() -> {
             for (DiskFile file : files.values()) {
-                file.synced();
+                file.sync();
             }
-            syncedNames();
+            syncNames();
         });
     }
 
-    public void synced(DiskFile file) {
+    public void fsync(DiskFile file) {
         if (isInMemory(file.path)) {
             return;
         }
         work(() -> {
-            file.synced();
-            syncedNames();
+            file.sync();
+            syncNames();
         });
     }
 
     /// A file or a folder is synced that was opened to be read.
-    public void synced(Path path) {
+    public void fsync(Path path) {
         work(() -> {
             DiskFile file = files.get(path);
             if (file != null) {
-                file.synced();
+                file.sync();
             }
-            syncedNames();
+            syncNames();
         });
     }
 
-    private void syncedNames() throws IOException {
-        if (names.synced()) {
-            badMoment.comes();
+    private void syncNames() throws IOException {
+        if (names.sync()) {
+            crashPoint.comes();
         }
     }
 
     /// A part of a file becomes memory of a program, which writes to it as it likes.
-    public void maps(DiskFile file, long from, long to) {
-        work(() -> file.maps(from, to));
+    public void beforeMmap(DiskFile file, long from, long to) {
+        work(() -> file.beforeMmap(from, to));
         mappedWritten = 0; // It is looked up when a program goes on.
     }
 
     /// A program syncs a part of a file that is its memory.
-    public void synced(DiskFile file, long from, long to) {
+    public void msync(DiskFile file, long from, long to) {
         if (isInMemory(file.path)) {
             return;
         }
         work(() -> {
-            syncedNames();
-            file.synced(from, to);
+            syncNames();
+            file.sync(from, to);
         });
     }
 
     /// A file, a link or a folder is about to be created.
-    public void createsName(Path path) {
+    public void beforeCreate(Path path) {
         work(() -> {
             if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !isElsewhere(path)) {
-                names.creates(nanos.getAsLong(), path);
+                names.create(nanos.getAsLong(), path);
             }
         });
     }
 
     /// A file is about to get another name.
-    public void links(Path from, Path to) {
+    public void beforeLink(Path from, Path to) {
         boolean isNew = !Files.exists(to, LinkOption.NOFOLLOW_LINKS);
-        createsName(to);
+        beforeCreate(to);
         if (isNew && Files.isRegularFile(from, LinkOption.NOFOLLOW_LINKS) && !isElsewhere(from)) {
             files.put(to, file(from));
         }
     }
 
-    public void deletes(Path path) {
+    public void beforeUnlink(Path path) {
         work(() -> {
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !isInMemory(path)) {
-                names.deletes(nanos.getAsLong(), path, takesName(path));
+                names.unlink(nanos.getAsLong(), path, takeName(path));
             }
         });
     }
 
-    private @Nullable DiskFile takesName(Path path) throws IOException {
+    private @Nullable DiskFile takeName(Path path) throws IOException {
         DiskFile file = files.remove(path);
         if (file == null) {
             return null;
@@ -420,7 +420,7 @@ public final class Disk {
                 && Files.isSameFile(one, other);
     }
 
-    public void renames(Path from, Path to) {
+    public void beforeRename(Path from, Path to) {
         work(() -> {
             if (!Files.exists(from, LinkOption.NOFOLLOW_LINKS)
                     || from.equals(to)
@@ -431,17 +431,17 @@ public final class Disk {
             DiskFile moved = files.get(from);
             if (moved != null && Files.exists(to)) {
                 // Its bytes go first; see [Names].
-                moved.synced();
+                moved.sync();
             }
-            names.renames(nanos.getAsLong(), from, to, takesName(to));
+            names.rename(nanos.getAsLong(), from, to, takeName(to));
             files.putAll(move(from, to));
         });
     }
 
     /// Two files or folders have changed places. Unlike a rename, that does not bring their bytes to the disk first.
-    public void exchanged(Path one, Path other) {
+    public void afterExchange(Path one, Path other) {
         if (!isInMemory(one)) {
-            work(() -> names.exchanged(nanos.getAsLong(), one, other));
+            work(() -> names.afterExchange(nanos.getAsLong(), one, other));
             Map<Path, DiskFile> moved = move(one, other);
             moved.putAll(move(other, one));
             files.putAll(moved);
@@ -467,7 +467,7 @@ public final class Disk {
     }
 
     /// The processes that wrote are gone.
-    public void released() {
+    public void closeFiles() {
         work(() -> {
             for (DiskFile file : files.values()) {
                 file.close();

@@ -118,22 +118,22 @@ public final class DiskFile {
     }
 
     /// Told before bytes change.
-    void changes(long from, long to) throws IOException {
+    void beforeWrite(long from, long to) throws IOException {
         if (nameless || isElsewhere) {
             return;
         }
-        ages();
+        age();
         remember(from, to);
     }
 
     /// Told before it gets another length.
     ///
     /// @return null unless that cuts off what a loss of power would leave
-    @Nullable Cut resizes(long length) throws IOException {
+    @Nullable Cut beforeTruncate(long length) throws IOException {
         if (nameless || isElsewhere) {
             return null;
         }
-        changes(length, Long.MAX_VALUE);
+        beforeWrite(length, Long.MAX_VALUE);
         sized = length;
         if (length >= (cuts.isEmpty() ? safe : cuts.getLast().length)) {
             return null;
@@ -143,9 +143,9 @@ public final class DiskFile {
     }
 
     /// Told before a write that is a sync of its own bytes, as with `O_DSYNC`.
-    void writesThrough(long from, long to) throws IOException {
+    void beforeSyncedWrite(long from, long to) throws IOException {
         if (!nameless && !isElsewhere) {
-            ages();
+            age();
             writtenThrough = new Range(from, to);
         }
     }
@@ -154,7 +154,7 @@ public final class DiskFile {
         Range range = writtenThrough;
         if (range != null) {
             writtenThrough = null;
-            synced(range.from, range.to);
+            sync(range.from, range.to);
         }
     }
 
@@ -173,18 +173,18 @@ public final class DiskFile {
     /// Notices that the kernel has written a mapped file. No program has run since it did.
     ///
     /// @return when it does so next
-    long agesMapped() throws IOException {
+    long ageMapped() throws IOException {
         if (mapped == null) {
             return Long.MAX_VALUE;
         }
         if (nanos.getAsLong() >= written) {
-            synced();
+            sync();
         }
         return written;
     }
 
     /// Notices that the kernel has written what changed. It cannot see when a program writes to memory, and so leaves that unsafe.
-    void ages() throws IOException {
+    void age() throws IOException {
         settle();
         if (nanos.getAsLong() >= written && mapped == null) {
             isSafe();
@@ -204,7 +204,7 @@ public final class DiskFile {
         return Arrays.equals(bytes, ZEROS) ? ZEROS : bytes;
     }
 
-    void synced() throws IOException {
+    void sync() throws IOException {
         if (nameless || isElsewhere) {
             return;
         }
@@ -216,8 +216,8 @@ public final class DiskFile {
     }
 
     /// Part of the file becomes memory that the program can write.
-    void maps(long from, long to) throws IOException {
-        changes(from, to);
+    void beforeMmap(long from, long to) throws IOException {
+        beforeWrite(from, to);
         mapped =
                 mapped == null
                         ? new Range(from, to)
@@ -225,7 +225,7 @@ public final class DiskFile {
     }
 
     /// The program syncs a part, after the journal. That makes a length safe, too, that was given in advance.
-    void synced(long from, long to) throws IOException {
+    void sync(long from, long to) throws IOException {
         if (nameless || isElsewhere) {
             return;
         }

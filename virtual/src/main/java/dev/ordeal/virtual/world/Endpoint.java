@@ -69,7 +69,7 @@ public final class Endpoint {
         this.node = node;
         this.local = local;
         this.remote = remote;
-        this.out = out.new Lane(node, () -> breaks(ErrorCode.ETIMEDOUT));
+        this.out = out.new Lane(node, () -> breakWith(ErrorCode.ETIMEDOUT));
         this.live = live;
         this.traffic = traffic;
         this.arrival = arrival;
@@ -223,11 +223,11 @@ public final class Endpoint {
         }
     }
 
-    private void arrives(ByteBuffer bytes, @Nullable Message message) {
+    private void deliver(ByteBuffer bytes, @Nullable Message message) {
         traffic.arrives(message, !closed);
         if (closed) {
             // Nobody will read it, and the sender is told so.
-            send(() -> peer().breaks(ErrorCode.ECONNRESET));
+            send(() -> peer().breakWith(ErrorCode.ECONNRESET));
         } else {
             arrived.add(bytes);
             unread += bytes.remaining();
@@ -236,7 +236,7 @@ public final class Endpoint {
         }
     }
 
-    private void ends() {
+    private void deliverFin() {
         if (!closed) {
             ended = true;
             waiters.wake();
@@ -275,7 +275,7 @@ public final class Endpoint {
             underway += size;
             Endpoint to = peer();
             Message message = note(bytes);
-            send(() -> to.arrives(ByteBuffer.wrap(bytes), message));
+            send(() -> to.deliver(ByteBuffer.wrap(bytes), message));
         }
         return Math.max(0, size);
     }
@@ -298,7 +298,7 @@ public final class Endpoint {
         if (!outputShut) {
             outputShut = true;
             if (broken == null && !closed) {
-                send(peer()::ends);
+                send(peer()::deliverFin);
             }
             waiters.wake();
         }
@@ -310,20 +310,20 @@ public final class Endpoint {
     ///
     /// @param unansweredNanos how long what it has sent may wait (`TCP_USER_TIMEOUT`); 0: as long as usual
     /// @param silenceNanos how long it may hear nothing while it sends nothing (`SO_KEEPALIVE`); 0: for ever
-    public void givesUpAfter(long unansweredNanos, long silenceNanos) {
+    public void setTimeouts(long unansweredNanos, long silenceNanos) {
         out.patienceNanos = unansweredNanos;
         this.silenceNanos = silenceNanos;
     }
 
     /// A link has been cut, perhaps the one by which the peer answers probes.
-    void losesTouch(Link cut) {
+    void onCut(Link cut) {
         if (silenceNanos > 0 && peer().out.isOf(cut)) {
             cut.afterCutOf(
                     silenceNanos,
                     node,
                     () -> {
                         if (!out.holdsSomething()) {
-                            breaks(ErrorCode.ETIMEDOUT);
+                            breakWith(ErrorCode.ETIMEDOUT);
                         }
                     });
         }
@@ -339,7 +339,7 @@ public final class Endpoint {
         if (peer != null && broken == null) {
             if (abort || unread > 0) {
                 out.forget();
-                send(() -> peer().breaks(ErrorCode.ECONNRESET));
+                send(() -> peer().breakWith(ErrorCode.ECONNRESET));
             } else {
                 shutOutput();
             }
@@ -366,12 +366,12 @@ public final class Endpoint {
 
     /// Something between both ends breaks the connection.
     void reset() {
-        peer().breaks(ErrorCode.ECONNRESET);
-        breaks(ErrorCode.ECONNRESET);
+        peer().breakWith(ErrorCode.ECONNRESET);
+        breakWith(ErrorCode.ECONNRESET);
     }
 
     /// The connection is lost. What has arrived can still be read.
-    void breaks(ErrorCode why) {
+    void breakWith(ErrorCode why) {
         if (broken == null && !closed) {
             broken = why;
             out.forget();

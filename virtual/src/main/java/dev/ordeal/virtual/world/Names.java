@@ -72,7 +72,7 @@ final class Names {
     private final Deque<Change> changes = new ArrayDeque<>();
 
     private void add(Change change) throws IOException {
-        ages(change.nanos());
+        age(change.nanos());
         changes.add(change);
         if (changes.size() > MOST) {
             writeOldest();
@@ -94,18 +94,18 @@ final class Names {
     }
 
     /// Notices that the journal has been written.
-    private void ages(long now) throws IOException {
+    private void age(long now) throws IOException {
         while (!changes.isEmpty() && changes.getFirst().nanos() <= now - COMMIT_NANOS) {
             writeOldest();
         }
     }
 
-    void creates(long now, Path path) throws IOException {
+    void create(long now, Path path) throws IOException {
         add(new Created(now, path));
     }
 
     /// Told before a file or an empty folder is deleted.
-    void deletes(long now, Path path, @Nullable DiskFile state) throws IOException {
+    void unlink(long now, Path path, @Nullable DiskFile state) throws IOException {
         for (Iterator<Change> newest = changes.descendingIterator(); newest.hasNext(); ) {
             if (!(newest.next() instanceof Created created)) {
                 break;
@@ -119,15 +119,15 @@ final class Names {
         add(new Deleted(now, path, kept(path, state)));
     }
 
-    void renames(long now, Path from, Path to, @Nullable DiskFile replaced) throws IOException {
+    void rename(long now, Path from, Path to, @Nullable DiskFile replaced) throws IOException {
         add(new Renamed(now, from, to, kept(to, replaced)));
     }
 
-    void exchanged(long now, Path one, Path other) throws IOException {
+    void afterExchange(long now, Path one, Path other) throws IOException {
         add(new Exchanged(now, one, other));
     }
 
-    void cuts(long now, DiskFile.Cut cut) throws IOException {
+    void truncate(long now, DiskFile.Cut cut) throws IOException {
         add(new Shortened(now, cut));
     }
 
@@ -144,7 +144,7 @@ final class Names {
     /// Something was synced.
     ///
     /// @return whether a name has become safe by it
-    boolean synced() throws IOException {
+    boolean sync() throws IOException {
         boolean hasNames = false;
         while (!changes.isEmpty()) {
             hasNames |= !(changes.getFirst() instanceof Shortened);
@@ -157,7 +157,7 @@ final class Names {
     ///
     /// @param kept how much of what is not safe reaches the disk all the same, from 0 to 1
     void writePart(long now, double kept, SplittableRandom random) throws IOException {
-        ages(now);
+        age(now);
         for (int left = (int) (changes.size() * kept + random.nextDouble()); left > 0; left--) {
             writeOldest();
         }

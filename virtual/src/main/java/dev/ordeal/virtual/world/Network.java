@@ -67,7 +67,7 @@ public final class Network {
         boolean begins = on && !link.isCut();
         link.cut(on);
         if (begins) {
-            connections.forEach(each -> each.losesTouch(link));
+            connections.forEach(each -> each.onCut(link));
         }
     }
 

@@ -81,7 +81,7 @@ public final class World {
         log(node + " crashes");
         node.dead = true;
         net.crash(node);
-        node.disk.released();
+        node.disk.closeFiles();
         node.crashed();
         scheduler.crash(node);
     }

@@ -69,7 +69,11 @@ final class MachineIT {
         SimulatedMachines machines = new SimulatedMachines(folder, 1);
         LinuxProgram program = machines.start("one", List.of("/bin/sh", "-c", "sleep 9"));
         machines.world.scheduler.run(1_000_000_000);
-        Path own = Path.of("/proc/" + program.processes().alive().getFirst().id + "/root/dev/pts");
+        Path own =
+                Path.of(
+                        "/proc/"
+                                + program.processes().alive().getFirst().hostPid
+                                + "/root/dev/pts");
         String ownDevice = "" + Files.getAttribute(own, "unix:dev");
         machines.run(program);
 

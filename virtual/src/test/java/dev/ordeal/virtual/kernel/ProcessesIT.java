@@ -116,7 +116,7 @@ final class ProcessesIT {
         Process real = new ProcessBuilder("sleep", "100").start();
         try {
             assertThatIllegalStateException()
-                    .isThrownBy(() -> Tracer.awaitStop((int) real.pid(), new Waiting(1_000_000)))
+                    .isThrownBy(() -> Ptrace.awaitStop((int) real.pid(), new Waiting(1_000_000)))
                     .withMessage("the real thread " + real.pid() + " does not stop");
         } finally {
             real.destroyForcibly();

@@ -46,7 +46,7 @@ final class SimulatedMachines {
                 beside.resolve("hosts"),
                 "127.0.0.1 localhost\n%s %s\n"
                         .formatted(world.net.host(machine).address.getHostAddress(), machine));
-        SysFolder.write(beside, world.net.host(machine));
+        SysFs.write(beside, world.net.host(machine));
         Path view = Path.of("/tmp/own");
         List<Path> classes =
                 List.of(Path.of(System.getProperty("user.dir")), folder).stream()

@@ -28,13 +28,13 @@ final class DiskTest {
         DiskFile file = opened(path);
         long length = Files.size(path);
         if (file.isWatched()) {
-            disk.changes(file, length, length + text.length());
+            disk.beforeWrite(file, length, length + text.length());
         }
         Files.writeString(path, text, APPEND);
     }
 
     private DiskFile opened(Path path) throws IOException {
-        disk.opens(path, true, false);
+        disk.beforeOpen(path, true, false);
         if (!Files.exists(path)) {
             Files.createFile(path);
         }
@@ -42,7 +42,7 @@ final class DiskTest {
     }
 
     private void replaceBlocks(Path path, int count, byte by) throws IOException {
-        disk.changes(opened(path), 0, (long) count * BLOCK);
+        disk.beforeWrite(opened(path), 0, (long) count * BLOCK);
         try (FileChannel channel = FileChannel.open(path, CREATE, WRITE)) {
             channel.write(ByteBuffer.wrap(bytes(count, by)));
         }
@@ -58,7 +58,7 @@ final class DiskTest {
     void onlyWhatWasSyncedIsSureToSurvive() throws IOException {
         Path log = folder.resolve("log");
         append(log, "safe");
-        disk.synced(opened(log));
+        disk.fsync(opened(log));
         append(log, " lost");
         assertThat(disk.losePower(0)).isEqualTo("log (4 of its 9 bytes are left)");
         assertThat(log).hasContent("safe");
@@ -71,7 +71,7 @@ final class DiskTest {
             disk = new Disk(() -> nanos, seed);
             Path log = folder.resolve("log" + seed);
             append(log, "safe");
-            disk.synced(opened(log));
+            disk.fsync(opened(log));
             append(log, " new");
             disk.losePower();
             left.add(Files.readString(log));
@@ -84,7 +84,7 @@ final class DiskTest {
         int blocks = 50;
         Path table = folder.resolve("table");
         replaceBlocks(table, blocks, (byte) 'o');
-        disk.synced(opened(table));
+        disk.fsync(opened(table));
         replaceBlocks(table, blocks, (byte) 'n');
         disk.losePower(0.5);
         byte[] left = Files.readAllBytes(table);
@@ -106,8 +106,8 @@ final class DiskTest {
             disk = new Disk(() -> nanos, seed);
             Path file = folder.resolve("settings" + seed);
             append(file, "old");
-            disk.synced(opened(file));
-            disk.opens(file, true, true);
+            disk.fsync(opened(file));
+            disk.beforeOpen(file, true, true);
             Files.writeString(file, "NEW!");
             disk.losePower();
             left.add(Files.readString(file));
@@ -118,8 +118,8 @@ final class DiskTest {
     private Path cut(String name) throws IOException {
         Path log = folder.resolve(name);
         append(log, "kept, cut off");
-        disk.synced(opened(log));
-        disk.resizes(opened(log), 4);
+        disk.fsync(opened(log));
+        disk.beforeTruncate(opened(log), 4);
         try (FileChannel channel = FileChannel.open(log, WRITE)) {
             channel.truncate(4);
         }
@@ -130,7 +130,7 @@ final class DiskTest {
     void whateverIsSyncedMakesAnEarlierCutSafe() throws IOException {
         Path log = cut("log");
         append(log, ", lost");
-        disk.synced(opened(folder.resolve("other")));
+        disk.fsync(opened(folder.resolve("other")));
         disk.losePower(0);
         assertThat(log).hasContent("kept");
     }
@@ -150,7 +150,7 @@ final class DiskTest {
             disk = new Disk(() -> nanos, seed);
             Path open = cut("open" + seed);
             Path closed = folder.resolve("closed" + seed);
-            disk.renames(open, closed);
+            disk.beforeRename(open, closed);
             Files.move(open, closed);
             disk.losePower();
             left.add(
@@ -164,7 +164,7 @@ final class DiskTest {
     @Test
     void aWriteThatSyncsItselfSurvivesAfterACut() throws IOException {
         Path log = cut("log");
-        disk.writesThrough(opened(log), 4, 10);
+        disk.beforeSyncedWrite(opened(log), 4, 10);
         Files.writeString(log, ", safe", APPEND);
         disk.losePower(0);
         assertThat(log).hasContent("kept, safe");
@@ -185,7 +185,7 @@ final class DiskTest {
     void whateverIsSyncedMakesAllEarlierNamesSafe() throws IOException {
         append(folder.resolve("first"), "lost");
         append(folder.resolve("second"), "safe");
-        disk.synced(opened(folder.resolve("second")));
+        disk.fsync(opened(folder.resolve("second")));
         append(folder.resolve("third"), "lost");
         assertThat(disk.losePower(0)).endsWith("changed names: 1");
         assertThat(folder.resolve("first")).isEmptyFile();
@@ -212,9 +212,9 @@ final class DiskTest {
             Path file = folder.resolve("settings" + seed);
             Path next = folder.resolve("next" + seed);
             append(file, "old");
-            disk.synced(opened(file));
+            disk.fsync(opened(file));
             append(next, "new");
-            disk.renames(next, file);
+            disk.beforeRename(next, file);
             Files.move(next, file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
             disk.losePower();
             left.add(Files.readString(file));
@@ -224,7 +224,7 @@ final class DiskTest {
 
     private Path link(Path file, String name) throws IOException {
         Path link = folder.resolve(name);
-        disk.links(file, link);
+        disk.beforeLink(file, link);
         return Files.createLink(link, file);
     }
 
@@ -232,10 +232,10 @@ final class DiskTest {
     void whatIsSyncedByOneNameIsSafeByAll() throws IOException {
         Path log = folder.resolve("log");
         append(log, "one");
-        disk.synced(opened(log));
+        disk.fsync(opened(log));
         Path link = link(log, "link");
         append(link, ",two");
-        disk.synced(opened(link));
+        disk.fsync(opened(link));
         append(log, ",lost");
         disk.losePower(0);
         assertThat(log).hasContent("one,two");
@@ -247,11 +247,11 @@ final class DiskTest {
         Path temporary = folder.resolve("log.new");
         append(temporary, "one");
         DiskFile open = opened(temporary);
-        disk.synced(open);
+        disk.fsync(open);
         Path log = link(temporary, "log");
-        disk.deletes(temporary);
+        disk.beforeUnlink(temporary);
         Files.delete(temporary);
-        disk.synced(open);
+        disk.fsync(open);
         append(log, ",lost");
         disk.losePower(0);
         assertThat(log).hasContent("one");
@@ -261,7 +261,7 @@ final class DiskTest {
     @Test
     void whatIsForTheTesterSurvives() throws IOException {
         Path notes = folder.resolve("notes");
-        disk.spares(notes);
+        disk.spare(notes);
         append(notes, "for you");
         disk.failing(true);
         disk.checkWrite(opened(notes), 100);

@@ -232,7 +232,7 @@ final class NetworkTest extends TwoMachines {
     @Test
     void probesEndASilentConnectionOnlyIfTheCutLasts() throws IOException {
         connect();
-        client.givesUpAfter(0, 10 * SECOND);
+        client.setTimeouts(0, 10 * SECOND);
         world.net.cutOne(two, one, true);
         run(9 * SECOND);
         world.net.cutOne(two, one, false);
@@ -247,7 +247,7 @@ final class NetworkTest extends TwoMachines {
     @Test
     void aConnectionCanGiveUpSoonerOnWhatItHasSent() throws IOException {
         connect();
-        client.givesUpAfter(5 * SECOND, 0);
+        client.setTimeouts(5 * SECOND, 0);
         world.net.cutOne(one, two, true);
         at(20 * SECOND, () -> write(client, "held"));
         run(24 * SECOND);
