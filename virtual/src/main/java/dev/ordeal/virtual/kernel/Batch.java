@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 /// That is offered in shared memory, and `batch.c` lists there what the program made of it. Then the calls are carried out in their order,
 /// and the run is the same as if each had come alone.
 final class Batch {
-    /// Where `batch.c` begins in place of a system call.
-    static final int ENTRY = SharedMemory.PAGE;
 
     // `struct batch`
     private static final int MOST_OFFERS = 24;
@@ -52,7 +50,7 @@ final class Batch {
 
     /// To be called outside of a simulation, where files are real.
     static void load() {
-        SHARED.put(ENTRY, Launcher.resource("batch-x86_64"));
+        SHARED.put(SharedMemory.BATCH_ENTRY, Launcher.resource("batch-x86_64"));
     }
 
     /// Offers what the next calls of a thread may need, which is about to get an answer.

@@ -17,9 +17,9 @@ record Code(List<Rdtsc> readings, List<Integer> masks, List<Detours.Place> calls
 
     private static final Map<String, Code> KNOWN = new HashMap<>();
 
-    static Code of(LinuxProcess process, MemoryMap.Region region) {
+    static Code of(AddressSpace space, MemoryMap.Region region) {
         return KNOWN.computeIfAbsent(
-                region.content(process.hostPid), each -> of(process.memory.bytes(region)));
+                region.content(space.hostPid), each -> of(space.memory.bytes(region)));
     }
 
     static Code of(byte[] bytes) {

@@ -162,7 +162,7 @@ final class CopyCalls {
         }
         long at = position(thread, from);
         long here = at < 0 ? Linux.call(SystemCall.LSEEK, file, 0, SEEK_CUR) : at;
-        long left = Math.max(0, FileView.size(file) - here);
+        long left = Math.max(0, HostFiles.size(file) - here);
         Linux.close(file);
         return left;
     }

@@ -45,28 +45,28 @@ final class Detours {
     /// @param call where the instruction of the call is, from the beginning of the code
     record Place(int call, int movedBytes) {}
 
-    private final LinuxProcess process;
+    private final AddressSpace space;
     private final long code;
     private final long unused;
     private final List<Place> places;
 
-    private Detours(LinuxProcess process, long code, long unused, List<Place> places) {
-        this.process = process;
+    private Detours(AddressSpace space, long code, long unused, List<Place> places) {
+        this.space = space;
         this.code = code;
         this.unused = unused;
         this.places = places;
     }
 
     /// For a program that has been loaded, and that the [Ptrace] holds; null if it gets none.
-    static @Nullable Detours of(LinuxProcess process, Map<Integer, Long> auxv) {
+    static @Nullable Detours of(AddressSpace space, Map<Integer, Long> auxv) {
         long entry = auxv.getOrDefault(AT_ENTRY, 0L);
-        for (MemoryMap.Region region : MemoryMap.of(process.hostPid)) {
+        for (MemoryMap.Region region : MemoryMap.of(space.hostPid)) {
             if (region.isCode() && region.overlaps(entry, entry + 1)) {
-                List<Place> places = Code.of(process, region).calls();
-                int room = places.isEmpty() ? 0 : room(process.memory, auxv);
+                List<Place> places = Code.of(space, region).calls();
+                int room = places.isEmpty() ? 0 : room(space.memory, auxv);
                 return places.isEmpty() || room < places.size() * DETOUR_BYTES
                         ? null
-                        : new Detours(process, region.from(), region.to() - room, places);
+                        : new Detours(space, region.from(), region.to() - room, places);
             }
         }
         return null;
@@ -112,13 +112,14 @@ final class Detours {
             long moved = call - each.movedBytes;
             byte[] bytes = new byte[DETOUR_BYTES];
             ByteBuffer detour = filling(bytes);
-            detour.put(process.memory.bytes(moved, each.movedBytes));
+            detour.put(space.memory.bytes(moved, each.movedBytes));
             detour.put(HexFormat.of().parseHex("488d0d")); // lea rcx, [rip + …]
             detour.putInt((int) (call - (at + detour.position() + Integer.BYTES)));
-            detour.put(HexFormat.of().parseHex("49bb")).putLong(shared + Batch.ENTRY); // mov r11, …
+            detour.put(HexFormat.of().parseHex("49bb"))
+                    .putLong(shared + SharedMemory.BATCH_ENTRY); // mov r11, …
             detour.put(HexFormat.of().parseHex("41ffe3")); // jmp r11
-            Preparation.write(process, at, bytes);
-            Preparation.jump(process, moved, at);
+            space.write(at, bytes);
+            space.jump(moved, at);
             at += DETOUR_BYTES;
         }
     }

@@ -58,7 +58,7 @@ final class DiskAccess {
             Path path =
                     program.paths.isOnDisk(name)
                             ? program.paths.onDisk(name)
-                            : view.laterName(FileView.inode(copy));
+                            : view.laterName(HostFiles.inode(copy));
             if (path != null) {
                 file = opened(path, Linux.call(SystemCall.FCNTL, copy, F_GETFL, 0));
             }
@@ -70,7 +70,7 @@ final class DiskAccess {
 
     OpenFile opened(Path path, long flags) {
         return new OpenFile(
-                FileView.inode(path),
+                HostFiles.inode(path),
                 program.disk.opened(path),
                 (flags & O_APPEND) != 0,
                 (flags & O_DSYNC) != 0);
@@ -111,7 +111,7 @@ final class DiskAccess {
     static long position(LinuxProcess process, int fd, boolean atEnd) {
         int copy = Linux.pidfdGetfd(process.pidfd, fd);
         long position =
-                atEnd ? FileView.size(copy) : Linux.call(SystemCall.LSEEK, copy, 0, SEEK_CUR);
+                atEnd ? HostFiles.size(copy) : Linux.call(SystemCall.LSEEK, copy, 0, SEEK_CUR);
         Linux.close(copy);
         return position;
     }

@@ -20,18 +20,18 @@ final class Fifos {
     /// Whoever opens a pipe waits for the other side, which must see it meanwhile.
     private record Opening(PipeEnd end, long call) {}
 
-    private final Map<FileView.Inode, Pipe> pipes = new HashMap<>();
+    private final Map<Inode, Pipe> pipes = new HashMap<>();
     private final Map<LinuxThread, Opening> waiting = new HashMap<>();
 
     boolean isEmpty() {
         return pipes.isEmpty();
     }
 
-    void add(FileView.Inode inode) {
+    void add(Inode inode) {
         pipes.putIfAbsent(inode, new Pipe());
     }
 
-    @Nullable Pipe get(FileView.Inode inode) {
+    @Nullable Pipe get(Inode inode) {
         return pipes.get(inode);
     }
 

@@ -47,7 +47,7 @@ final class FileLocks {
     /// A descriptor by which a process has asked for a lock.
     private record Holder(LinuxProcess process, int fd) {}
 
-    private final Map<Holder, FileView.Inode> holders = new LinkedHashMap<>();
+    private final Map<Holder, Inode> holders = new LinkedHashMap<>();
 
     /// Who waits, and the process that it waits for.
     private final Map<LinuxThread, Integer> waiting = new LinkedHashMap<>();
@@ -87,7 +87,7 @@ final class FileLocks {
         if (file < 0) {
             return BY_KERNEL;
         }
-        holders.put(new Holder(thread.process, fd), FileView.inode(file));
+        holders.put(new Holder(thread.process, fd), HostFiles.inode(file));
         Result answer =
                 wanted[Flock.L_TYPE] == F_UNLCK ? BY_KERNEL : take(thread, file, command, wanted);
         Linux.close(file);
@@ -125,14 +125,14 @@ final class FileLocks {
                 LOCK.getLong(Flock.L_START)
                         + switch (LOCK.getShort(Flock.L_WHENCE)) {
                             case SEEK_CUR -> Linux.call(SystemCall.LSEEK, file, 0, SEEK_CUR);
-                            case SEEK_END -> FileView.size(file);
+                            case SEEK_END -> HostFiles.size(file);
                             default -> 0;
                         };
         long length = LOCK.getLong(Flock.L_LEN);
         long first = start + Math.min(0, length);
         long last = length == 0 ? Long.MAX_VALUE : start + Math.max(0, length) - 1;
         boolean isExclusive = LOCK.getShort(Flock.L_TYPE) == F_WRLCK;
-        FileView.Inode inode = FileView.inode(file);
+        Inode inode = HostFiles.inode(file);
         for (Holder each : holders.keySet()) {
             if (each.process == asking || !inode.equals(holders.get(each))) {
                 continue;

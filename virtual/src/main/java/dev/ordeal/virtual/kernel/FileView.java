@@ -1,29 +1,16 @@
 package dev.ordeal.virtual.kernel;
 
-import static dev.ordeal.virtual.kernel.abi.Errno.EAGAIN;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
-import static dev.ordeal.virtual.kernel.abi.Errno.ENAMETOOLONG;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_EMPTY_PATH;
-import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
-import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_SYMLINK_NOFOLLOW;
-import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
-import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NOFOLLOW;
-import static dev.ordeal.virtual.kernel.abi.Fcntl.O_PATH;
-import static dev.ordeal.virtual.kernel.abi.Fcntl.RESOLVE_IN_ROOT;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_CUR;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_SET;
-import static dev.ordeal.virtual.kernel.abi.FileType.S_IFBLK;
-import static dev.ordeal.virtual.kernel.abi.FileType.S_IFCHR;
 import static dev.ordeal.virtual.kernel.abi.FileType.S_IFDIR;
-import static dev.ordeal.virtual.kernel.abi.FileType.S_IFIFO;
 import static dev.ordeal.virtual.kernel.abi.FileType.S_IFMT;
-import static dev.ordeal.virtual.kernel.abi.FileType.S_IFREG;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
 import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.Dirent64;
-import dev.ordeal.virtual.kernel.abi.Structs.OpenHow;
 import dev.ordeal.virtual.kernel.abi.Structs.Stat;
 import dev.ordeal.virtual.kernel.abi.Structs.Statx;
 import dev.ordeal.virtual.kernel.abi.Structs.Timespec;
@@ -43,8 +30,6 @@ import org.jspecify.annotations.Nullable;
 /// What files look like on a simulated machine: their times are virtual, the numbers of their inodes and the order of names in a directory
 /// the same in each run. Processes that follow each other on the machine share it.
 final class FileView {
-    /// @param device the number of the file system, which tells equal numbers of inodes apart
-    record Inode(long device, long number) {}
 
     /// Where a file is that a program asks about.
     ///
@@ -52,14 +37,6 @@ final class FileView {
     /// @param usual its time then, if nobody has changed it yet
     /// @param inode 0 unless it has one of its own, as sockets do
     record Origin(String path, boolean isSimulated, long usual, int inode) {}
-
-    enum Kind {
-        MISSING,
-        FILE,
-        DIRECTORY,
-        FIFO,
-        OTHER
-    }
 
     private record Times(long changedNanos, long statusNanos) {}
 
@@ -73,7 +50,6 @@ final class FileView {
 
     private static final Scratch STATUS = new Scratch(Statx.SIZE);
     private static final Scratch NAMES = new Scratch(64 << 10);
-    private static final Scratch HOW = new Scratch(OpenHow.SIZE);
 
     private final Map<Inode, Times> times = new HashMap<>();
     private final Map<Inode, Integer> numbers = new HashMap<>();
@@ -81,109 +57,13 @@ final class FileView {
     private final Map<Inode, Path> laterNames = new HashMap<>();
     private int nextNumber = FIRST_NUMBER;
 
-    // Finding files
-
-    /// Opens what a program means by a path, without reading it. Links lead where they lead in the program's machine.
-    ///
-    /// @return a descriptor, or an error
-    static int find(LinuxProcess process, String path, boolean follows) {
-        if (Paths.isTooLong(path)) {
-            return -ENAMETOOLONG.number;
-        }
-        String ofProcess = ProcFs.real(process, path, follows);
-        if (ofProcess != null) {
-            return Linux.open(ofProcess, O_PATH | (follows ? 0 : O_NOFOLLOW));
-        }
-        int root = Linux.open("/proc/" + process.hostPid + "/root", O_PATH);
-        if (root < 0) {
-            return root;
-        }
-        HOW.putLong(OpenHow.FLAGS, O_PATH | O_CLOEXEC | (follows ? 0 : O_NOFOLLOW))
-                .putLong(OpenHow.RESOLVE, RESOLVE_IN_ROOT);
-        int found = findBelow(root, path);
-        Linux.close(root);
-        return found;
-    }
-
-    /// Linux gives up at `..` if anything on the real machine was renamed or mounted meanwhile.
-    private static int findBelow(int root, String path) {
-        for (Waiting waiting = new Waiting(); ; ) {
-            long found =
-                    Linux.call(
-                            SystemCall.OPENAT2, root, Linux.path(path), HOW.address, OpenHow.SIZE);
-            if (!EAGAIN.is(found)) {
-                return (int) found;
-            }
-            waiting.pause(Linux.getpid(), "find " + path);
-        }
-    }
-
-    /// Whether a descriptor of this supervisor is a plain file.
-    static boolean isFile(int file) {
-        return stat(file) == 0 && (STATUS.getInt(Stat.ST_MODE) & S_IFMT) == S_IFREG;
-    }
-
-    /// Which file a descriptor of this supervisor is.
-    static Inode inode(int file) {
-        long unused = stat(file);
-        return new Inode(STATUS.getLong(Stat.ST_DEV), STATUS.getLong(Stat.ST_INO));
-    }
-
-    static long size(int file) {
-        return stat(file) < 0 ? 0 : STATUS.getLong(Stat.ST_SIZE);
-    }
-
-    /// Which file a name on the real disk is. A link stands for itself.
-    static Inode inode(Path path) {
-        long unused = stat(path);
-        return new Inode(STATUS.getLong(Stat.ST_DEV), STATUS.getLong(Stat.ST_INO));
-    }
-
-    static Kind kind(Path path) {
-        if (stat(path) < 0) {
-            return Kind.MISSING;
-        }
-        return switch (STATUS.getInt(Stat.ST_MODE) & S_IFMT) {
-            case S_IFREG -> Kind.FILE;
-            case S_IFDIR -> Kind.DIRECTORY;
-            case S_IFIFO -> Kind.FIFO;
-            default -> Kind.OTHER;
-        };
-    }
-
-    /// Whether a process would open a pipe or a device by a path.
-    static boolean isPipeOrDevice(LinuxProcess process, String path) {
-        String real = "/proc/" + process.hostPid + "/root" + path;
-        if (Paths.isTooLong(real)
-                || Linux.call(SystemCall.NEWFSTATAT, AT_FDCWD, Linux.path(real), STATUS.address, 0)
-                        < 0) {
-            return false;
-        }
-        int kind = STATUS.getInt(Stat.ST_MODE) & S_IFMT;
-        return kind == S_IFIFO || kind == S_IFCHR || kind == S_IFBLK;
-    }
-
-    private static long stat(Path path) {
-        return Linux.call(
-                SystemCall.NEWFSTATAT,
-                AT_FDCWD,
-                Linux.path(path.toString()),
-                STATUS.address,
-                AT_SYMLINK_NOFOLLOW);
-    }
-
-    private static long stat(int file) {
-        return Linux.call(
-                SystemCall.NEWFSTATAT, file, Linux.path(""), STATUS.address, AT_EMPTY_PATH);
-    }
-
     // What a program asks
 
     /// Answers `fstat` and its relatives.
     ///
     /// @param file a descriptor of this supervisor
     Result stat(LinuxProcess process, int file, long to, Origin origin) {
-        long result = stat(file);
+        long result = Linux.call(SystemCall.FSTAT, file, STATUS.address, 0);
         if (result < 0) {
             return Errno.ofRaw(result);
         }
@@ -222,7 +102,7 @@ final class FileView {
         }
         byte[] bytes = STATUS.bytes(Statx.SIZE);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        Inode inode = inode(file);
+        Inode inode = HostFiles.inode(file);
         Times at = times(inode, origin, nanos(status, Statx.STX_MTIME));
         status.putLong(Statx.STX_INO, number(inode, origin)).putLong(Statx.STX_MNT_ID, 1);
         status.putInt(Statx.STX_DEV_MAJOR, 0).putInt(Statx.STX_DEV_MINOR, 1);
@@ -243,7 +123,7 @@ final class FileView {
 
     /// Those of `/proc` count the processes of the real machine.
     private static int links(int mode, int real, Origin origin) {
-        return (mode & S_IFMT) == S_IFDIR && ProcFs.isKernels(origin.path) ? 1 : real;
+        return (mode & S_IFMT) == S_IFDIR && Paths.isKernels(origin.path) ? 1 : real;
     }
 
     /// The size of a directory and the room that a file takes differ between real file systems, and with the moment at which they write.
@@ -297,13 +177,17 @@ final class FileView {
 
     /// A file has got another name.
     void addName(Path name) {
-        laterNames.put(inode(name), name);
+        laterNames.put(HostFiles.inode(name), name);
     }
 
     /// The name that a file has got since it was opened by one that is gone; null if it has none.
     @Nullable Path laterName(Inode inode) {
         Path name = laterNames.get(inode);
-        return name != null && kind(name) == Kind.FILE && inode(name).equals(inode) ? name : null;
+        return name != null
+                        && HostFiles.kind(name) == HostFiles.Kind.FILE
+                        && HostFiles.inode(name).equals(inode)
+                ? name
+                : null;
     }
 
     /// A program has set the time of a file.
@@ -360,7 +244,7 @@ final class FileView {
 
     private static List<Entry> read(int directory) {
         long unused = Linux.call(SystemCall.LSEEK, directory, 0, SEEK_SET);
-        long device = inode(directory).device;
+        long device = HostFiles.inode(directory).device();
         List<Entry> entries = new ArrayList<>();
         long size;
         while ((size = Linux.call(SystemCall.GETDENTS64, directory, NAMES.address, NAMES.size()))

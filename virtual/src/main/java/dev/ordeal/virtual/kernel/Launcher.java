@@ -54,7 +54,8 @@ final class Launcher {
     static void load() {}
 
     static byte[] resource(String name) {
-        try (InputStream in = Launcher.class.getResourceAsStream(name)) {
+        try (InputStream in =
+                Launcher.class.getResourceAsStream("/dev/ordeal/virtual/kernel/" + name)) {
             if (in == null) {
                 throw new IllegalStateException("the jar lacks " + name);
             }

@@ -1,14 +1,11 @@
 package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
-import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDWR;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// One process of a [Program]: an address space, descriptors and threads.
@@ -30,6 +27,7 @@ final class LinuxProcess {
     /// By which its end is awaited.
     final int pidfd;
 
+    final AddressSpace addressSpace;
     final Memory memory;
     final Map<Integer, LinuxThread> threads = new LinkedHashMap<>();
     int threadsBegun;
@@ -64,15 +62,11 @@ final class LinuxProcess {
     boolean over;
     @Nullable IntervalTimer alarm;
 
-    /// The regions of code that [Preparation] has seen.
-    final Set<Long> scanned = new HashSet<>();
-
     /// Covers where it shares memory with files of the disk; null if that has to be looked up.
     @Nullable List<MemoryMap.Region> sharedFiles;
 
     private @Nullable IdMap users;
     private @Nullable IdMap groups;
-    private int memoryFile = -1;
 
     LinuxProcess(
             Program program, @Nullable LinuxProcess parent, int hostPid, long space, FdTable fds) {
@@ -81,7 +75,8 @@ final class LinuxProcess {
         this.hostPid = hostPid;
         this.space = space;
         this.fds = fds;
-        memory = new Memory(hostPid);
+        addressSpace = new AddressSpace(hostPid);
+        memory = addressSpace.memory;
         pidfd = Linux.pidfdOpen(hostPid);
         pid = innerNumber(hostPid, hostPid);
     }
@@ -160,21 +155,6 @@ final class LinuxProcess {
         groups = null;
     }
 
-    /// Its memory as a file, by which also code can be written.
-    int memoryFile() {
-        if (memoryFile < 0) {
-            memoryFile = Linux.open("/proc/" + hostPid + "/mem", O_RDWR);
-        }
-        return memoryFile;
-    }
-
-    void closeMemory() {
-        if (memoryFile >= 0) {
-            Linux.close(memoryFile);
-            memoryFile = -1;
-        }
-    }
-
     /// The memory that it really takes, without what it shares.
     long residentBytes() {
         String[] pages = Linux.text("/proc/" + hostPid + "/statm").split(" ", 4);
@@ -221,7 +201,7 @@ final class LinuxProcess {
         retired = null;
         batch = null;
         sysmon = new GoSysmon(this);
-        closeMemory();
+        addressSpace.close();
     }
 
     /// Ends what it had. Its parent still hears of its end.
@@ -240,7 +220,7 @@ final class LinuxProcess {
         if (parent == null || parent.fds != fds) {
             fds.closeAll();
         }
-        closeMemory();
+        addressSpace.close();
         Linux.close(pidfd);
         program.locks.forget(this);
     }

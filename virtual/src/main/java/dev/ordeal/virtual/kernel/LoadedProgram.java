@@ -65,14 +65,14 @@ final class LoadedProgram implements Equipment.Loaded {
     public String text(String path) {
         int file = find(path);
         // A pipe would lose what is read, or never end.
-        boolean isPlain = file >= 0 && FileView.isFile(file);
+        boolean isPlain = file >= 0 && HostFiles.isFile(file);
         String text = isPlain ? Linux.text("/proc/self/fd/" + file) : "";
         Linux.close(file);
         return text;
     }
 
     private int find(String path) {
-        return FileView.find(process, Paths.absolute(process, AT_FDCWD, path), true);
+        return Paths.find(process, Paths.absolute(process, AT_FDCWD, path), true);
     }
 
     /// The stack begins with a table: the number of arguments, their addresses, those of the environment, and the auxiliary vector. The

@@ -28,7 +28,7 @@ final class MemoryCalls {
                 program.disk.beforeMmap(file.disk(), offset, offset + wholePages(length));
             }
         }
-        thread.afterwards(() -> Preparation.stopCounters(thread.process));
+        thread.afterwards(() -> Preparation.stopCounters(thread.process.addressSpace));
         return BY_KERNEL;
     }
 

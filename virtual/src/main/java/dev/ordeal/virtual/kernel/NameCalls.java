@@ -117,7 +117,9 @@ final class NameCalls {
 
     Result open(LinuxThread thread, String name, long flags) {
         boolean changes = (flags & CHANGES) != 0;
-        if (!changes && pipes.isEmpty() && !FileView.isPipeOrDevice(thread.process, name)) {
+        if (!changes
+                && pipes.isEmpty()
+                && !HostFiles.isPipeOrDevice(thread.process.hostPid, name)) {
             return BY_KERNEL;
         }
         if ((flags & (O_TMPFILE | O_EXCL)) == O_TMPFILE) {
@@ -130,14 +132,15 @@ final class NameCalls {
         if (path == null) {
             return outside(thread, found, flags);
         }
-        FileView.Kind kind = FileView.kind(path);
-        Pipe pipe = kind == FileView.Kind.FIFO && !onlyNew ? pipes.get(FileView.inode(path)) : null;
+        HostFiles.Kind kind = HostFiles.kind(path);
+        Pipe pipe =
+                kind == HostFiles.Kind.FIFO && !onlyNew ? pipes.get(HostFiles.inode(path)) : null;
         if (pipe != null) {
             return pipes.open(thread, pipe, path.toString(), flags);
         }
-        boolean isNew = creates && kind == FileView.Kind.MISSING;
+        boolean isNew = creates && kind == HostFiles.Kind.MISSING;
         boolean truncates = (flags & O_TRUNC) != 0;
-        if (!changes || !(isNew || (kind == FileView.Kind.FILE && !onlyNew))) {
+        if (!changes || !(isNew || (kind == HostFiles.Kind.FILE && !onlyNew))) {
             return BY_KERNEL;
         }
         program.advanceClock(DiskAccess.NANOS);
@@ -168,14 +171,14 @@ final class NameCalls {
             // Whoever read one would wait in the real kernel.
             return thread.refuse("terminals", EPERM);
         }
-        if (FileView.isPipeOrDevice(thread.process, name)) {
+        if (HostFiles.isPipeOrDevice(thread.process.hostPid, name)) {
             return thread.refuse("pipes and devices of the real machine, such as " + name, EPERM);
         }
         if ((flags & CHANGES) == 0) {
             return BY_KERNEL;
         }
         program.logRefusedWrite(name);
-        return ProcFs.isKernels(name) ? EROFS : BY_KERNEL;
+        return Paths.isKernels(name) ? EROFS : BY_KERNEL;
     }
 
     /// Why a name cannot be added; null if it can.
@@ -184,18 +187,18 @@ final class NameCalls {
     }
 
     private void touch(@Nullable Path path) {
-        if (path != null && FileView.kind(path) != FileView.Kind.MISSING) {
-            view.touch(FileView.inode(path), program.time(CLOCK_REALTIME));
+        if (path != null && HostFiles.kind(path) != HostFiles.Kind.MISSING) {
+            view.touch(HostFiles.inode(path), program.time(CLOCK_REALTIME));
         }
     }
 
     private void created(Path path) {
-        FileView.Kind kind = FileView.kind(path);
-        if (kind != FileView.Kind.MISSING) {
-            view.forget(FileView.inode(path));
+        HostFiles.Kind kind = HostFiles.kind(path);
+        if (kind != HostFiles.Kind.MISSING) {
+            view.forget(HostFiles.inode(path));
         }
-        if (kind == FileView.Kind.FIFO) {
-            pipes.add(FileView.inode(path));
+        if (kind == HostFiles.Kind.FIFO) {
+            pipes.add(HostFiles.inode(path));
         }
         touch(path);
         touch(path.getParent());
@@ -203,7 +206,7 @@ final class NameCalls {
 
     private Result create(LinuxThread thread, String name) {
         Path path = paths.onDisk(name);
-        if (path == null || FileView.kind(path) != FileView.Kind.MISSING) {
+        if (path == null || HostFiles.kind(path) != HostFiles.Kind.MISSING) {
             return BY_KERNEL;
         }
         ErrorCode error = createError(path);
@@ -248,7 +251,7 @@ final class NameCalls {
     }
 
     private static boolean canGo(Path path, boolean asDirectory) {
-        return switch (FileView.kind(path)) {
+        return switch (HostFiles.kind(path)) {
             case MISSING -> false;
             case DIRECTORY -> asDirectory && Linux.isEmptyDirectory(path.toString());
             case FILE, FIFO, OTHER -> !asDirectory;
@@ -267,8 +270,9 @@ final class NameCalls {
         if ((flags & RENAME_EXCHANGE) != 0) {
             return exchange(thread, from, to);
         }
-        boolean isDirectory = FileView.kind(from) == FileView.Kind.DIRECTORY;
-        if (FileView.kind(to) == FileView.Kind.MISSING || (flags == 0 && canGo(to, isDirectory))) {
+        boolean isDirectory = HostFiles.kind(from) == HostFiles.Kind.DIRECTORY;
+        if (HostFiles.kind(to) == HostFiles.Kind.MISSING
+                || (flags == 0 && canGo(to, isDirectory))) {
             disk.beforeRename(from, to);
             thread.afterwards(() -> {
                 touch(from.getParent());
@@ -280,10 +284,10 @@ final class NameCalls {
 
     /// Nothing is lost by it, so the disk can be told afterwards: not each real file system can do it.
     private Result exchange(LinuxThread thread, Path one, Path other) {
-        if (FileView.kind(one) != FileView.Kind.MISSING) {
-            FileView.Inode before = FileView.inode(one);
+        if (HostFiles.kind(one) != HostFiles.Kind.MISSING) {
+            Inode before = HostFiles.inode(one);
             thread.afterwards(() -> {
-                if (!FileView.inode(one).equals(before)) {
+                if (!HostFiles.inode(one).equals(before)) {
                     disk.afterExchange(one, other);
                     touch(one.getParent());
                     touch(other.getParent());

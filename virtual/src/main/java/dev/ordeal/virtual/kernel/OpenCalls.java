@@ -42,7 +42,7 @@ final class OpenCalls {
         String name = thread.memory().text(pathname);
         boolean cloexec = (flags & O_CLOEXEC) != 0;
         String path = Paths.absolute(thread.process, dirfd, name);
-        if (ProcFs.isKernels(path) && path.contains("/.")) {
+        if (Paths.isKernels(path) && path.contains("/.")) {
             path = Paths.resolved(thread.process, path, true);
         }
         if (path.equals("/dev/urandom") || path.equals("/dev/random")) {

@@ -1,14 +1,21 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EAGAIN;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENAMETOOLONG;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
-import static dev.ordeal.virtual.kernel.abi.Fcntl.PATH_MAX;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NOFOLLOW;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_PATH;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.RESOLVE_IN_ROOT;
 
-import java.nio.charset.StandardCharsets;
+import dev.ordeal.virtual.kernel.abi.Structs.OpenHow;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +31,22 @@ final class Paths {
                     "/proc/meminfo",
                     "/proc/cpuinfo",
                     "/proc/loadavg");
+
+    private static final Map<String, String> LINKS =
+            Map.of(
+                    "/proc/self", "/proc/self/",
+                    "/proc/thread-self", "/proc/self/",
+                    "/proc/mounts", "/proc/self/mounts",
+                    "/proc/net", "/proc/self/net",
+                    "/dev/fd", "/proc/self/fd",
+                    "/dev/stdin", "/proc/self/fd/0",
+                    "/dev/stdout", "/proc/self/fd/1",
+                    "/dev/stderr", "/proc/self/fd/2");
+
+    private static final Scratch HOW = new Scratch(OpenHow.SIZE);
+
+    /// The name of what the machine shows at `/sys`, in its directory.
+    static final String SYS = "sys";
 
     private static final int MOST_LINKS = 40;
     private static final char NO_CHARACTER = 0xfffd;
@@ -55,7 +78,7 @@ final class Paths {
             }
         }
         if (Linux.exists("/sys")) {
-            binds.addAll(List.of("-r", machine.resolve(SysFs.NAME).toString(), "/sys"));
+            binds.addAll(List.of("-r", machine.resolve(SYS).toString(), "/sys"));
         }
         for (Path each : visible) {
             binds.addAll(List.of("-r", each.toString(), each.toString()));
@@ -127,10 +150,6 @@ final class Paths {
         return mount(path) != null && !path.endsWith(" (deleted)");
     }
 
-    static boolean isTooLong(String path) {
-        return path.getBytes(StandardCharsets.UTF_8).length >= PATH_MAX;
-    }
-
     /// Whether a file belongs to the simulation, so that its real times mean nothing.
     boolean isSimulated(String path) {
         return !path.startsWith("/")
@@ -138,7 +157,7 @@ final class Paths {
                 || mount(path) != null
                 || isBelowAny(path, neighbours.keySet())
                 || SETTINGS.contains(path)
-                || ProcFs.isKernels(path);
+                || isKernels(path);
     }
 
     /// A path without links and dots; empty if its directory is missing. The supervisor must never follow a program's links by itself: they
@@ -147,7 +166,7 @@ final class Paths {
     /// @param follows whether a link at its end stands for where it leads
     static String resolved(LinuxProcess process, String path, boolean follows) {
         String next = path;
-        for (int links = 0; links < MOST_LINKS && !isTooLong(next); links++) {
+        for (int links = 0; links < MOST_LINKS && !HostFiles.isTooLong(next); links++) {
             String found = found(process, next, follows);
             if (!found.isEmpty()) {
                 return found;
@@ -170,7 +189,7 @@ final class Paths {
 
     /// The same for a file that is there; empty otherwise.
     static String found(LinuxProcess process, String path, boolean follows) {
-        int file = FileView.find(process, path, follows);
+        int file = find(process, path, follows);
         if (file < 0) {
             return "";
         }
@@ -197,5 +216,59 @@ final class Paths {
     /// The same for the address of a name.
     static String argument(LinuxThread thread, int dirfd, long pathname) {
         return absolute(thread.process, dirfd, thread.memory().text(pathname));
+    }
+
+    /// Opens what a program means by a path, without reading it. Links lead where they lead in the program's machine.
+    ///
+    /// @return a descriptor, or an error
+    static int find(LinuxProcess process, String path, boolean follows) {
+        if (HostFiles.isTooLong(path)) {
+            return -ENAMETOOLONG.number;
+        }
+        String ofProcess = inProc(process, path, follows);
+        if (ofProcess != null) {
+            return Linux.open(ofProcess, O_PATH | (follows ? 0 : O_NOFOLLOW));
+        }
+        int root = Linux.open("/proc/" + process.hostPid + "/root", O_PATH);
+        if (root < 0) {
+            return root;
+        }
+        HOW.putLong(OpenHow.FLAGS, O_PATH | O_CLOEXEC | (follows ? 0 : O_NOFOLLOW))
+                .putLong(OpenHow.RESOLVE, RESOLVE_IN_ROOT);
+        int found = findBelow(root, path);
+        Linux.close(root);
+        return found;
+    }
+
+    /// Linux gives up at `..` if anything on the real machine was renamed or mounted meanwhile.
+    private static int findBelow(int root, String path) {
+        for (Waiting waiting = new Waiting(); ; ) {
+            long found =
+                    Linux.call(
+                            SystemCall.OPENAT2, root, Linux.path(path), HOW.address, OpenHow.SIZE);
+            if (!EAGAIN.is(found)) {
+                return (int) found;
+            }
+            waiting.pause(Linux.getpid(), "find " + path);
+        }
+    }
+
+    /// Whether the kernel makes up the file at a path.
+    static boolean isKernels(String path) {
+        return isBelow(path, "/proc")
+                || isBelow(path, "/sys")
+                || (isBelow(path, "/dev") && !isBelow(path, "/dev/shm"));
+    }
+
+    /// Where the supervisor finds a path that means another file for each process, or leads through a link of one; null for other paths.
+    static @Nullable String inProc(LinuxProcess reader, String path, boolean follows) {
+        if (!isKernels(path)) {
+            return null;
+        }
+        String name = follows ? LINKS.getOrDefault(path, path) : path;
+        name = name.replaceFirst("^/proc/net/", "/proc/self/net/");
+        name = name.replaceFirst("^/dev/fd/", "/proc/self/fd/");
+        name = name.replaceFirst("^/proc/(thread-)?self/", "/proc/" + reader.pid + "/");
+        return name.matches("/proc/\\d+/.*") ? "/proc/" + reader.hostPid + "/root" + name : null;
     }
 }

@@ -31,9 +31,9 @@ final class ProcFd {
         LinuxProcess process = thread.process;
         String name = thread.memory().text(pathname);
         String path = Paths.absolute(process, dirfd, name);
-        String real = ProcFs.real(process, path, false);
+        String real = Paths.inProc(process, path, false);
 
-        if (real == null || room <= 0 || Paths.isTooLong(real)) {
+        if (real == null || room <= 0 || HostFiles.isTooLong(real)) {
             return BY_KERNEL;
         }
         Matcher target = NAMELESS.matcher(Linux.readlink(real));
@@ -48,8 +48,8 @@ final class ProcFd {
 
     /// What a process reads in a file of `fdinfo`; null for other paths.
     @Nullable String information(LinuxProcess reader, String path) {
-        String real = INFORMATION.matcher(path).matches() ? ProcFs.real(reader, path, true) : null;
-        if (real == null || Paths.isTooLong(real) || !Linux.exists(real)) {
+        String real = INFORMATION.matcher(path).matches() ? Paths.inProc(reader, path, true) : null;
+        if (real == null || HostFiles.isTooLong(real) || !Linux.exists(real)) {
             return null;
         }
         int number = number(reader, real.replace("/fdinfo/", "/fd/"));
@@ -62,7 +62,7 @@ final class ProcFd {
 
     /// What a path of a process leads to; null unless it names a descriptor that is answered here.
     static @Nullable FileDescription at(LinuxProcess reader, String path) {
-        String real = ProcFs.real(reader, path, true);
+        String real = Paths.inProc(reader, path, true);
         return real == null ? null : behind(reader, real);
     }
 
@@ -84,7 +84,7 @@ final class ProcFd {
             return socket.inode();
         }
         int file = Linux.open(link, O_PATH);
-        int number = view.number(FileView.inode(file), Linux.readlink(link));
+        int number = view.number(HostFiles.inode(file), Linux.readlink(link));
         Linux.close(file);
         return number;
     }

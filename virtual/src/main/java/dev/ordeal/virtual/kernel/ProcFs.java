@@ -6,7 +6,6 @@ import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,17 +28,6 @@ final class ProcFs {
     /// A process, perhaps one of its threads, and a name.
     private static final Pattern OF_PROCESS =
             Pattern.compile("/proc/(self|thread-self|\\d+)((?:/task/\\d+)?)/(\\w+)");
-
-    private static final Map<String, String> LINKS =
-            Map.of(
-                    "/proc/self", "/proc/self/",
-                    "/proc/thread-self", "/proc/self/",
-                    "/proc/mounts", "/proc/self/mounts",
-                    "/proc/net", "/proc/self/net",
-                    "/dev/fd", "/proc/self/fd",
-                    "/dev/stdin", "/proc/self/fd/0",
-                    "/dev/stdout", "/proc/self/fd/1",
-                    "/dev/stderr", "/proc/self/fd/2");
 
     /// All files seem to be on one device, so programs take the root for the place of their directory, and must find it writable.
     private static final String MOUNTS =
@@ -75,25 +63,6 @@ final class ProcFs {
     private static final long SECOND = 1_000_000_000;
 
     private ProcFs() {}
-
-    /// Whether the kernel makes up the file at a path.
-    static boolean isKernels(String path) {
-        return Paths.isBelow(path, "/proc")
-                || Paths.isBelow(path, "/sys")
-                || (Paths.isBelow(path, "/dev") && !Paths.isBelow(path, "/dev/shm"));
-    }
-
-    /// Where the supervisor finds a path that means another file for each process, or leads through a link of one; null for other paths.
-    static @Nullable String real(LinuxProcess reader, String path, boolean follows) {
-        if (!isKernels(path)) {
-            return null;
-        }
-        String name = follows ? LINKS.getOrDefault(path, path) : path;
-        name = name.replaceFirst("^/proc/net/", "/proc/self/net/");
-        name = name.replaceFirst("^/dev/fd/", "/proc/self/fd/");
-        name = name.replaceFirst("^/proc/(thread-)?self/", "/proc/" + reader.pid + "/");
-        return name.matches("/proc/\\d+/.*") ? "/proc/" + reader.hostPid + "/root" + name : null;
-    }
 
     static boolean isWritable(String path) {
         return WRITABLE.matcher(path).matches();

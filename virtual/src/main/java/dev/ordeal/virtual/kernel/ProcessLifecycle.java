@@ -76,14 +76,14 @@ final class ProcessLifecycle {
         process.vforkParent = null;
         resumeVforkParent(parent);
         LinuxThread first = processes.exec(thread);
-        Map<Integer, Long> auxv = Preparation.auxv(process);
-        Vdso functions = Vdso.install(process, auxv);
-        Preparation.prepare(process, auxv, program.random);
+        Map<Integer, Long> auxv = Preparation.auxv(process.addressSpace);
+        Vdso functions = Vdso.install(process.addressSpace, auxv);
+        Preparation.prepare(process.addressSpace, auxv, program.random);
         LoadedProgram.equip(process, program.equipment);
         if (functions == null) {
             Ptrace.detach(process.hostPid);
         } else {
-            shareMemory(first, functions, Detours.of(process, auxv));
+            shareMemory(first, functions, Detours.of(process.addressSpace, auxv));
         }
         handover.awaitTurn(first.isOver() ? null : first);
         return false;

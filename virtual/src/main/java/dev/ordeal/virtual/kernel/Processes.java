@@ -88,7 +88,7 @@ final class Processes {
                         id,
                         sharesMemory ? parent.space : spaces++,
                         sharesDescriptors ? parent.fds : parent.fds.copy());
-        child.scanned.addAll(parent.scanned);
+        child.addressSpace.scanned.addAll(parent.addressSpace.scanned);
         parent.lastMaker = maker;
         alive.add(child);
         return child;

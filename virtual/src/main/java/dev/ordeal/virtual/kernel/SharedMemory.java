@@ -6,6 +6,9 @@ final class SharedMemory {
     static final int PAGE = 4096;
     static final int SIZE = 64 << 10;
 
+    /// Where `batch.c` begins in place of a system call.
+    static final int BATCH_ENTRY = PAGE;
+
     static final int FILE = Linux.memfd(new byte[SIZE]);
     static final Scratch BYTES = Linux.map(FILE, SIZE);
 

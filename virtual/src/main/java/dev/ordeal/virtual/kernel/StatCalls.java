@@ -84,7 +84,7 @@ final class StatCalls {
         String path = Paths.absolute(process, dirfd, name);
         boolean follows = (flags & AT_SYMLINK_NOFOLLOW) == 0;
         byte[] provided = program.equipment.files().get(path);
-        int file = provided != null ? Linux.memfd(provided) : FileView.find(process, path, follows);
+        int file = provided != null ? Linux.memfd(provided) : Paths.find(process, path, follows);
         if (file < 0) {
             return Errno.ofRaw(file);
         }
@@ -141,7 +141,7 @@ final class StatCalls {
 
     private Result fileSystem(LinuxThread thread, String name, long buf) {
         String path = Paths.found(thread.process, name, true);
-        if (!path.startsWith("/") || ProcFs.isKernels(path)) {
+        if (!path.startsWith("/") || Paths.isKernels(path)) {
             return BY_KERNEL;
         }
         long free = program.disk.isFull() ? 0 : BLOCKS / 2;

@@ -10,7 +10,6 @@ import java.util.List;
 /// What a machine shows at `/sys`: one processor and its interfaces. Runtimes look at each processor, disk and control group that they
 /// find there, so with the real directory a seed would give another run on another machine.
 public final class SysFs {
-    static final String NAME = "sys";
 
     private static final List<String> EMPTY = List.of("block", "fs/cgroup", "kernel/mm");
 
@@ -35,7 +34,7 @@ public final class SysFs {
     ///
     /// @param machine the directory for what the machine keeps
     public static void write(Path machine, Host host) throws IOException {
-        Path sys = machine.resolve(NAME);
+        Path sys = machine.resolve(Paths.SYS);
         if (Files.exists(sys)) {
             return;
         }

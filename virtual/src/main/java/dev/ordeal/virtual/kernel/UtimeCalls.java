@@ -71,10 +71,10 @@ final class UtimeCalls {
         int file =
                 pathname == 0
                         ? Linux.pidfdGetfd(thread.process.pidfd, dirfd)
-                        : FileView.find(
+                        : Paths.find(
                                 thread.process, Paths.argument(thread, dirfd, pathname), follows);
         if (file >= 0) {
-            view.setMtime(FileView.inode(file), mtime, program.time(CLOCK_REALTIME));
+            view.setMtime(HostFiles.inode(file), mtime, program.time(CLOCK_REALTIME));
             Linux.close(file);
         }
         return BY_KERNEL;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// are in `clock.S`, and read the [SharedClock].
 ///
 /// @param code where they are in the program
-record Vdso(LinuxProcess process, long code) {
+record Vdso(AddressSpace space, long code) {
     /// What a program maps of the [SharedMemory].
     ///
     /// @param rights as `mmap` takes them
@@ -44,41 +44,41 @@ record Vdso(LinuxProcess process, long code) {
     };
 
     /// For a program that has been loaded, and that the [Ptrace] holds; null if this Linux has no such functions.
-    static @Nullable Vdso install(LinuxProcess process, Map<Integer, Long> auxv) {
+    static @Nullable Vdso install(AddressSpace space, Map<Integer, Long> auxv) {
         Long base = auxv.get(AT_SYSINFO_EHDR);
         if (base == null) {
             return null;
         }
         MemoryMap.Region region =
-                MemoryMap.of(process.hostPid).stream()
+                MemoryMap.of(space.hostPid).stream()
                         .filter(each -> each.from() == base)
                         .findFirst()
                         .orElseThrow();
-        ByteBuffer image = process.memory.structure(base, (int) (region.to() - base));
+        ByteBuffer image = space.memory.structure(base, (int) (region.to() - base));
         // There is nothing at the end, or the table of sections, which no program needs.
-        Vdso ours = new Vdso(process, region.to() - CODE.length);
-        Preparation.write(process, ours.code, CODE);
+        Vdso ours = new Vdso(space, region.to() - CODE.length);
+        space.write(ours.code, CODE);
         functions(image).forEach((name, at) -> ours.replace(name, base + at));
         return ours;
     }
 
     private void replace(String name, long at) {
         switch (name) {
-            case "__vdso_clock_gettime" -> Preparation.jump(process, at, code + GET_TIME);
-            case "__vdso_gettimeofday" -> Preparation.jump(process, at, code + GET_TIME_OF_DAY);
-            case "__vdso_time" -> Preparation.jump(process, at, code + TIME);
-            case "__vdso_getrandom" -> Preparation.write(process, at, RETURN_ENOSYS);
-            case "__vdso_getcpu" -> call(process, at, SystemCall.GETCPU.number);
-            case "__vdso_clock_getres" -> call(process, at, SystemCall.CLOCK_GETRES.number);
+            case "__vdso_clock_gettime" -> space.jump(at, code + GET_TIME);
+            case "__vdso_gettimeofday" -> space.jump(at, code + GET_TIME_OF_DAY);
+            case "__vdso_time" -> space.jump(at, code + TIME);
+            case "__vdso_getrandom" -> space.write(at, RETURN_ENOSYS);
+            case "__vdso_getcpu" -> call(space, at, SystemCall.GETCPU.number);
+            case "__vdso_clock_getres" -> call(space, at, SystemCall.CLOCK_GETRES.number);
             default -> {}
         }
     }
 
     /// Lets the program map the shared memory before its first instruction. Its first call is `mmap` then, and its second one `close`.
     void divertBeginning(int fd, Part part) {
-        long begins = Registers.get(process.hostPid, Registers.NEXT_INSTRUCTION);
+        long begins = Registers.get(space.hostPid, Registers.NEXT_INSTRUCTION);
         write(FIRST_DATA, fd, part.size, part.rights, begins);
-        Registers.set(process.hostPid, Registers.NEXT_INSTRUCTION, code + FIRST);
+        Registers.set(space.hostPid, Registers.NEXT_INSTRUCTION, code + FIRST);
     }
 
     /// @param shared where the program has the shared memory
@@ -89,13 +89,12 @@ record Vdso(LinuxProcess process, long code) {
     private void write(int at, long... numbers) {
         byte[] bytes = new byte[Long.BYTES * numbers.length];
         ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().put(numbers);
-        Preparation.write(process, code + at, bytes);
+        space.write(code + at, bytes);
     }
 
     /// `mov eax, NUMBER; syscall; ret`
-    private static void call(LinuxProcess process, long at, int number) {
-        Preparation.write(
-                process,
+    private static void call(AddressSpace space, long at, int number) {
+        space.write(
                 at,
                 (byte) 0xb8,
                 (byte) number,
