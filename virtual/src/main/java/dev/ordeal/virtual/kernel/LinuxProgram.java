@@ -2,6 +2,10 @@ package dev.ordeal.virtual.kernel;
 
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.host.Launcher;
+import dev.ordeal.virtual.kernel.process.Batch;
+import dev.ordeal.virtual.kernel.process.LinuxThread;
+import dev.ordeal.virtual.kernel.process.Program;
 import dev.ordeal.virtual.world.World;
 import java.io.IOException;
 

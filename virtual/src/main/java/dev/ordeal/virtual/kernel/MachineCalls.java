@@ -6,9 +6,13 @@ import static dev.ordeal.virtual.kernel.abi.Mount.MS_REMOUNT;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
-import dev.ordeal.virtual.kernel.Memory.Iovec;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.Sysinfo;
+import dev.ordeal.virtual.kernel.fd.Urandom;
+import dev.ordeal.virtual.kernel.files.ProcFs;
+import dev.ordeal.virtual.kernel.host.Memory.Iovec;
+import dev.ordeal.virtual.kernel.process.LinuxThread;
+import dev.ordeal.virtual.kernel.process.Program;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 

@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel;
 
+import dev.ordeal.virtual.kernel.host.Launcher;
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.SeccompNotifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

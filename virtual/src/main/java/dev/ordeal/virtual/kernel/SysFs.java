@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
+import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.world.Host;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,6 +7,24 @@ import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
 import dev.ordeal.virtual.kernel.Row.Cost;
 import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.files.CopyCalls;
+import dev.ordeal.virtual.kernel.files.FdCalls;
+import dev.ordeal.virtual.kernel.files.IoCalls;
+import dev.ordeal.virtual.kernel.files.MemoryCalls;
+import dev.ordeal.virtual.kernel.files.NameCalls;
+import dev.ordeal.virtual.kernel.files.OpenCalls;
+import dev.ordeal.virtual.kernel.files.PollCalls;
+import dev.ordeal.virtual.kernel.files.SizeCalls;
+import dev.ordeal.virtual.kernel.files.StatCalls;
+import dev.ordeal.virtual.kernel.files.SyncCalls;
+import dev.ordeal.virtual.kernel.files.UtimeCalls;
+import dev.ordeal.virtual.kernel.process.Futexes;
+import dev.ordeal.virtual.kernel.process.ProcessCalls;
+import dev.ordeal.virtual.kernel.process.SignalCalls;
+import dev.ordeal.virtual.kernel.sockets.MessageCalls;
+import dev.ordeal.virtual.kernel.sockets.SocketCalls;
+import dev.ordeal.virtual.kernel.time.ClockCalls;
+import dev.ordeal.virtual.kernel.time.TimerCalls;
 
 /// What happens to each system call of a program. The handler of a simulated call is the method with the call's name in the class of its
 /// row. The [SeccompFilter] and `docs/reference/system-calls.md` are made from this table.

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.ordeal.virtual.kernel.process.LinuxThread;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.host.Launcher;
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.Ptrace;
+import dev.ordeal.virtual.kernel.host.Scratch;
+import dev.ordeal.virtual.kernel.host.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

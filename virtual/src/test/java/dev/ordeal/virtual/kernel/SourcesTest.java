@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.virtual.kernel.host.Launcher;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,55 @@
+package dev.ordeal.virtual.kernel.fd;
+
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLOUT;
+
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.host.Memory;
+import dev.ordeal.virtual.kernel.host.Memory.Iovec;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// The standard output or error of a program, line by line.
+public final class Console extends FileDescription {
+    private final Consumer<String> lines;
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+
+    public Console(Consumer<String> lines) {
+        this.lines = lines;
+    }
+
+    @Override
+    public int ready() {
+        return POLLOUT;
+    }
+
+    @Override
+    public Result write(Memory memory, List<Iovec> from) {
+        return writeBytes(memory.gather(from));
+    }
+
+    @Override
+    public Result writeBytes(byte[] bytes) {
+        for (byte each : bytes) {
+            if (each == '\n') {
+                flush();
+            } else {
+                line.write(each);
+            }
+        }
+        return Result.of(bytes.length);
+    }
+
+    private void flush() {
+        lines.accept(line.toString(StandardCharsets.UTF_8));
+        line.reset();
+    }
+
+    /// What a program printed last may lack the end of its line.
+    public void flushLastLine() {
+        if (line.size() > 0) {
+            flush();
+        }
+    }
+}

@@ -1,0 +1,9 @@
+package dev.ordeal.virtual.kernel.fd;
+
+import dev.ordeal.virtual.kernel.host.Inode;
+import dev.ordeal.virtual.world.DiskFile;
+
+/// A file on the machine's disk that a program writes to.
+///
+/// @param appends whether each write goes to its end
+public record OpenFile(Inode inode, DiskFile disk, boolean appends, boolean syncs) {}

@@ -1,0 +1,136 @@
+package dev.ordeal.virtual.kernel.files;
+
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_GETFL;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_APPEND;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_DSYNC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.RWF_APPEND;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.RWF_DSYNC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.RWF_SYNC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_CUR;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+
+import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.fd.FdTable;
+import dev.ordeal.virtual.kernel.fd.OpenFile;
+import dev.ordeal.virtual.kernel.host.HostFiles;
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.MemoryMap;
+import dev.ordeal.virtual.kernel.process.LinuxProcess;
+import dev.ordeal.virtual.kernel.process.LinuxThread;
+import dev.ordeal.virtual.kernel.process.Program;
+import dev.ordeal.virtual.world.DiskFile;
+import dev.ordeal.virtual.world.ErrorCode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The open files on the disk of a program's machine. The disk hears of a change first, so that it can fail, take its time, and later undo
+/// what was not synced. Then the kernel makes the change.
+public final class DiskAccess {
+    /// A change of a file takes much longer than other calls, and programs are killed in the midst of several.
+    public static final long NANOS = 10_000;
+
+    private final Program program;
+    private final FileView view;
+
+    public DiskAccess(Program program) {
+        this.program = program;
+        view = MachineFiles.of(program.host).view;
+    }
+
+    /// A slow disk takes longer for each write and each sync.
+    boolean mustWait(LinuxThread thread, long nanos) {
+        if (nanos == 0 || thread.hasTimedOut()) {
+            return false;
+        }
+        thread.waitsForDisk = true;
+        thread.setDeadline(program.nanos() + nanos);
+        return true;
+    }
+
+    /// The file behind one of the kernel's descriptors; null if it is on no disk of the machine.
+    @Nullable OpenFile file(LinuxProcess process, int fd) {
+        FdTable descriptors = process.fds;
+        if (descriptors.knowsFile(fd)) {
+            return descriptors.file(fd);
+        }
+        OpenFile file = null;
+        int copy = Linux.pidfdGetfd(process.pidfd, fd);
+        if (copy >= 0) {
+            String name = Linux.readlink("/proc/" + process.hostPid + "/fd/" + fd);
+            Path path =
+                    program.paths.isOnDisk(name)
+                            ? program.paths.onDisk(name)
+                            : view.laterName(HostFiles.inode(copy));
+            if (path != null) {
+                file = opened(path, Linux.call(SystemCall.FCNTL, copy, F_GETFL, 0));
+            }
+            Linux.close(copy);
+        }
+        descriptors.file(fd, file);
+        return file;
+    }
+
+    OpenFile opened(Path path, long flags) {
+        return new OpenFile(
+                HostFiles.inode(path),
+                program.disk.opened(path),
+                (flags & O_APPEND) != 0,
+                (flags & O_DSYNC) != 0);
+    }
+
+    /// Tells the disk that the kernel is about to write to a file.
+    ///
+    /// @param at where it writes; negative: at the position of the descriptor
+    /// @param flags as `pwritev2` has them
+    /// @return `BY_KERNEL` if it may
+    Result beforeWrite(LinuxThread thread, int fd, long at, long size, int flags) {
+        OpenFile file = file(thread.process, fd);
+        if (file == null) {
+            return BY_KERNEL;
+        }
+        boolean syncs = file.syncs() || (flags & (RWF_DSYNC | RWF_SYNC)) != 0;
+        if (syncs || file.disk().isWatched() || program.disk.isSick()) {
+            if (mustWait(thread, program.disk.extraNanos() + (syncs ? program.syncNanos() : 0))) {
+                return BLOCKED;
+            }
+            boolean appends = file.appends() || (flags & RWF_APPEND) != 0;
+            long from = at >= 0 && !appends ? at : position(thread.process, fd, appends);
+            ErrorCode error = program.disk.writeError(file.disk(), from + size);
+            if (error != null) {
+                return Errno.of(error);
+            }
+            if (syncs) {
+                program.disk.beforeSyncedWrite(file.disk(), from, from + size);
+            } else {
+                program.disk.beforeWrite(file.disk(), from, from + size);
+            }
+        }
+        view.touch(file.inode(), program.time(CLOCK_REALTIME));
+        return BY_KERNEL;
+    }
+
+    /// Where a descriptor is, or where its file ends.
+    static long position(LinuxProcess process, int fd, boolean atEnd) {
+        int copy = Linux.pidfdGetfd(process.pidfd, fd);
+        long position =
+                atEnd ? HostFiles.size(copy) : Linux.call(SystemCall.LSEEK, copy, 0, SEEK_CUR);
+        Linux.close(copy);
+        return position;
+    }
+
+    List<MemoryMap.Region> sharedFiles(LinuxProcess process) {
+        return MemoryMap.of(process.hostPid).stream()
+                .filter(each -> each.isShared() && program.paths.isOnDisk(each.path()))
+                .toList();
+    }
+
+    DiskFile file(MemoryMap.Region shared) {
+        return program.disk.opened(Objects.requireNonNull(program.paths.onDisk(shared.path())));
+    }
+}

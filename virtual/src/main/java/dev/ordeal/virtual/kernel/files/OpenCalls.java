@@ -1,0 +1,108 @@
+package dev.ordeal.virtual.kernel.files;
+
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOENT;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CREAT;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_TRUNC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_WRONLY;
+
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.Structs.OpenHow;
+import dev.ordeal.virtual.kernel.fd.Device;
+import dev.ordeal.virtual.kernel.fd.FileDescription;
+import dev.ordeal.virtual.kernel.fd.Urandom;
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.process.LinuxThread;
+import dev.ordeal.virtual.kernel.process.Paths;
+import dev.ordeal.virtual.kernel.process.Program;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// Opening files. Some paths mean what is simulated; the kernel opens the others, after [NameCalls] has told the disk.
+public final class OpenCalls {
+
+    private final Program program;
+    private final NameCalls names;
+    private final ProcFd procFd;
+
+    public OpenCalls(Program program, NameCalls names) {
+        this.program = program;
+        this.names = names;
+        procFd = new ProcFd(MachineFiles.of(program.host).view);
+    }
+
+    public Result open(LinuxThread thread, long pathname, int flags) {
+        return openat(thread, AT_FDCWD, pathname, flags);
+    }
+
+    public Result creat(LinuxThread thread, long pathname) {
+        return open(thread, pathname, O_CREAT | O_WRONLY | O_TRUNC);
+    }
+
+    public Result openat2(LinuxThread thread, int dirfd, long pathname, long how) {
+        return openat(thread, dirfd, pathname, thread.memory().i32(how + OpenHow.FLAGS));
+    }
+
+    public Result openat(LinuxThread thread, int dirfd, long pathname, int flags) {
+        String name = thread.memory().text(pathname);
+        boolean cloexec = (flags & O_CLOEXEC) != 0;
+        String path = Paths.absolute(thread.process, dirfd, name);
+        if (Paths.isKernels(path) && path.contains("/.")) {
+            path = Paths.resolved(thread.process, path, true);
+        }
+        if (path.equals("/dev/urandom") || path.equals("/dev/random")) {
+            return program.open(thread, new Urandom(program.random), cloexec);
+        }
+        UnaryOperator<byte[]> device = program.equipment.devices().get(path);
+        if (device != null) {
+            return program.open(thread, new Device(device), cloexec);
+        }
+        byte[] provided = program.equipment.files().get(path);
+        if (provided != null) {
+            return openInMemory(thread, provided, cloexec);
+        }
+        int again =
+                switch (name) {
+                    case "/dev/stdin" -> 0;
+                    case "/dev/stdout" -> 1;
+                    case "/dev/stderr" -> 2;
+                    default -> fd(name);
+                };
+        FileDescription open = again < 0 ? null : thread.process.fds.get(again);
+        if (open != null) {
+            open.share();
+            return program.open(thread, open, cloexec);
+        }
+        if (ProcFs.isAbsent(path)) {
+            return ENOENT;
+        }
+        String text = ProcFs.text(thread.process, path);
+        if (text == null) {
+            text = procFd.information(thread.process, path);
+        }
+        return text == null
+                ? names.open(thread, path, flags)
+                : openInMemory(thread, text.getBytes(StandardCharsets.ISO_8859_1), cloexec);
+    }
+
+    private Result openInMemory(LinuxThread thread, byte[] bytes, boolean cloexec) {
+        int file = Linux.memfd(bytes);
+        try {
+            return program.openFile(thread, file, cloexec);
+        } finally {
+            Linux.close(file);
+        }
+    }
+
+    private static int fd(String name) {
+        for (String directory : List.of("/dev/fd/", "/proc/self/fd/")) {
+            if (name.startsWith(directory)
+                    && name.substring(directory.length()).matches("\\d{1,6}")) {
+                return Integer.parseInt(name.substring(directory.length()));
+            }
+        }
+        return -1;
+    }
+}

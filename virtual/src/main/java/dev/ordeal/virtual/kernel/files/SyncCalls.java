@@ -1,0 +1,100 @@
+package dev.ordeal.virtual.kernel.files;
+
+import static dev.ordeal.virtual.kernel.abi.Errno.EBADF;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Errno.EIO;
+import static dev.ordeal.virtual.kernel.abi.Mman.MS_SYNC;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
+
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.fd.OpenFile;
+import dev.ordeal.virtual.kernel.host.MemoryMap;
+import dev.ordeal.virtual.kernel.host.SharedMemory;
+import dev.ordeal.virtual.kernel.process.LinuxProcess;
+import dev.ordeal.virtual.kernel.process.LinuxThread;
+import dev.ordeal.virtual.kernel.process.Program;
+import java.io.IOException;
+import java.util.function.Supplier;
+
+/// `fsync` and its relatives. Only the simulated disk syncs: nothing on the real one outlives the run.
+public final class SyncCalls {
+
+    private final Program program;
+    private final DiskAccess access;
+
+    public SyncCalls(Program program, DiskAccess access) {
+        this.program = program;
+        this.access = access;
+    }
+
+    public Result fsync(LinuxThread thread, int fd) {
+        return afterWaiting(thread, () -> syncFile(thread.process, fd));
+    }
+
+    public Result fdatasync(LinuxThread thread, int fd) {
+        return fsync(thread, fd);
+    }
+
+    public Result sync(LinuxThread thread) {
+        return afterWaiting(thread, this::syncAll);
+    }
+
+    public Result syncfs(LinuxThread thread, int fd) {
+        return sync(thread);
+    }
+
+    public Result msync(LinuxThread thread, long addr, long length, int flags) {
+        return (flags & MS_SYNC) == 0
+                ? OK
+                : afterWaiting(thread, () -> syncMemory(thread.process, addr, addr + length));
+    }
+
+    /// It promises nothing about a power failure.
+    public Result sync_file_range(LinuxThread thread, int fd) {
+        return OK;
+    }
+
+    private Result afterWaiting(LinuxThread thread, Supplier<Result> sync) {
+        if (program.disk.holds()) {
+            thread.waitsForDisk = true;
+            thread.retryIn(1_000_000);
+            return BLOCKED;
+        }
+        if (access.mustWait(thread, program.disk.extraNanos() + program.syncNanos())) {
+            return BLOCKED;
+        }
+        try {
+            program.disk.checkSync();
+        } catch (IOException e) {
+            return EIO;
+        }
+        return sync.get();
+    }
+
+    private Result syncAll() {
+        program.disk.sync();
+        return OK;
+    }
+
+    private Result syncFile(LinuxProcess process, int fd) {
+        OpenFile file = access.file(process, fd);
+        if (file != null) {
+            program.disk.fsync(file.disk());
+            return OK;
+        }
+        return process.hasOpen(fd) ? OK : EBADF;
+    }
+
+    private Result syncMemory(LinuxProcess process, long from, long to) {
+        if (from % SharedMemory.PAGE != 0) {
+            return EINVAL;
+        }
+        for (MemoryMap.Region each : access.sharedFiles(process)) {
+            if (each.overlaps(from, to)) {
+                program.disk.msync(access.file(each), each.inFile(from), each.inFile(to));
+            }
+        }
+        return OK;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.ordeal.virtual.kernel.patch;
+
+import static dev.ordeal.virtual.kernel.abi.Auxv.AT_RANDOM;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
+
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.MemoryMap;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/// What is changed in the memory of a program before its first instruction, so that nothing reaches it but by system calls: the random
+/// bytes that it starts with, and the processor's counter. [Vdso] does the same for the time.
+public final class Preparation {
+
+    private Preparation() {}
+
+    /// Prepares a program that has been loaded, and has not begun.
+    public static void prepare(
+            AddressSpace space, Map<Integer, Long> auxv, SplittableRandom random) {
+        space.scanned.clear();
+        Long randomBytes = auxv.get(AT_RANDOM);
+        if (randomBytes != null) {
+            byte[] bytes = new byte[16];
+            random.nextBytes(bytes);
+            space.write(randomBytes, bytes);
+        }
+        stopCounters(space);
+    }
+
+    /// What the kernel tells a new program, by the numbers of `getauxval`.
+    public static Map<Integer, Long> auxv(AddressSpace space) {
+        int file = Linux.open("/proc/" + space.hostPid + "/auxv", O_RDONLY);
+        ByteBuffer all = ByteBuffer.wrap(Linux.read(file, -1, 1024)).order(ByteOrder.LITTLE_ENDIAN);
+        Linux.close(file);
+        Map<Integer, Long> auxv = new HashMap<>();
+        while (all.remaining() >= 16) {
+            auxv.put((int) all.getLong(), all.getLong());
+        }
+        return auxv;
+    }
+
+    /// Makes the counter stand at 0 in all code that is not yet known. Runtimes seed generators with it, and choose what to compile.
+    public static void stopCounters(AddressSpace space) {
+        for (MemoryMap.Region region : MemoryMap.of(space.hostPid)) {
+            if (region.isCode()
+                    && !region.isShared()
+                    && region.name().startsWith("/")
+                    && space.scanned.add(region.from())) {
+                Code code = Code.of(space, region);
+                code.readings().forEach(each -> each.stop(space, region.from()));
+                code.masks().forEach(at -> space.write(region.from() + at, (byte) 0));
+            }
+        }
+    }
+}

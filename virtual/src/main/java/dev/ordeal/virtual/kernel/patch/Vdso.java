@@ -1,0 +1,146 @@
+package dev.ordeal.virtual.kernel.patch;
+
+import static dev.ordeal.virtual.kernel.abi.Auxv.AT_SYSINFO_EHDR;
+import static dev.ordeal.virtual.kernel.abi.Elf.SHT_DYNSYM;
+import static dev.ordeal.virtual.kernel.abi.Mman.PROT_EXEC;
+import static dev.ordeal.virtual.kernel.abi.Mman.PROT_READ;
+import static dev.ordeal.virtual.kernel.abi.Mman.PROT_WRITE;
+
+import dev.ordeal.virtual.kernel.abi.Structs.Elf64Ehdr;
+import dev.ordeal.virtual.kernel.abi.Structs.Elf64Shdr;
+import dev.ordeal.virtual.kernel.abi.Structs.Elf64Sym;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.host.Launcher;
+import dev.ordeal.virtual.kernel.host.MemoryMap;
+import dev.ordeal.virtual.kernel.host.Registers;
+import dev.ordeal.virtual.kernel.host.SharedMemory;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Replaces the functions that Linux puts into each program, so that it gets the time and randomness without a system call (the vDSO). Ours
+/// are in `clock.S`, and read the `SharedClock`.
+///
+/// @param code where they are in the program
+public record Vdso(AddressSpace space, long code) {
+    /// What a program maps of the [SharedMemory].
+    ///
+    /// @param rights as `mmap` takes them
+    record Part(int size, int rights) {}
+
+    public static final Part CLOCK = new Part(SharedMemory.PAGE, PROT_READ | PROT_WRITE);
+    public static final Part ALL = new Part(SharedMemory.SIZE, PROT_READ | PROT_WRITE | PROT_EXEC);
+
+    private static final byte[] CODE = Launcher.resource("clock-x86_64");
+    private static final int GET_TIME = 0;
+    private static final int GET_TIME_OF_DAY = 80;
+    private static final int TIME = 144;
+    private static final int FIRST = 240;
+    private static final int FIRST_DATA = 304;
+    private static final int SHARED = 336;
+
+    /// `return -ENOSYS;`, so that the program makes the system call.
+    private static final byte[] RETURN_ENOSYS = {
+        0x48, (byte) 0xc7, (byte) 0xc0, (byte) 0xda, -1, -1, -1, (byte) 0xc3
+    };
+
+    /// For a program that has been loaded, and that the `Ptrace` holds; null if this Linux has no such functions.
+    public static @Nullable Vdso install(AddressSpace space, Map<Integer, Long> auxv) {
+        Long base = auxv.get(AT_SYSINFO_EHDR);
+        if (base == null) {
+            return null;
+        }
+        MemoryMap.Region region =
+                MemoryMap.of(space.hostPid).stream()
+                        .filter(each -> each.from() == base)
+                        .findFirst()
+                        .orElseThrow();
+        ByteBuffer image = space.memory.structure(base, (int) (region.to() - base));
+        // There is nothing at the end, or the table of sections, which no program needs.
+        Vdso ours = new Vdso(space, region.to() - CODE.length);
+        space.write(ours.code, CODE);
+        functions(image).forEach((name, at) -> ours.replace(name, base + at));
+        return ours;
+    }
+
+    private void replace(String name, long at) {
+        switch (name) {
+            case "__vdso_clock_gettime" -> space.jump(at, code + GET_TIME);
+            case "__vdso_gettimeofday" -> space.jump(at, code + GET_TIME_OF_DAY);
+            case "__vdso_time" -> space.jump(at, code + TIME);
+            case "__vdso_getrandom" -> space.write(at, RETURN_ENOSYS);
+            case "__vdso_getcpu" -> call(space, at, SystemCall.GETCPU.number);
+            case "__vdso_clock_getres" -> call(space, at, SystemCall.CLOCK_GETRES.number);
+            default -> {}
+        }
+    }
+
+    /// Lets the program map the shared memory before its first instruction. Its first call is `mmap` then, and its second one `close`.
+    public void divertBeginning(int fd, Part part) {
+        long begins = Registers.get(space.hostPid, Registers.NEXT_INSTRUCTION);
+        write(FIRST_DATA, fd, part.size, part.rights, begins);
+        Registers.set(space.hostPid, Registers.NEXT_INSTRUCTION, code + FIRST);
+    }
+
+    /// @param shared where the program has the shared memory
+    public void leadTo(long shared) {
+        write(SHARED, shared);
+    }
+
+    private void write(int at, long... numbers) {
+        byte[] bytes = new byte[Long.BYTES * numbers.length];
+        ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().put(numbers);
+        space.write(code + at, bytes);
+    }
+
+    /// `mov eax, NUMBER; syscall; ret`
+    private static void call(AddressSpace space, long at, int number) {
+        space.write(
+                at,
+                (byte) 0xb8,
+                (byte) number,
+                (byte) (number >> 8),
+                (byte) 0,
+                (byte) 0,
+                (byte) 0x0f,
+                (byte) 0x05,
+                (byte) 0xc3);
+    }
+
+    /// The functions in an ELF image, by name.
+    private static Map<String, Integer> functions(ByteBuffer image) {
+        int sections = (int) image.getLong(Elf64Ehdr.E_SHOFF);
+        int sectionSize = image.getShort(Elf64Ehdr.E_SHENTSIZE);
+        int count = image.getShort(Elf64Ehdr.E_SHNUM);
+        Map<String, Integer> functions = new HashMap<>();
+        for (int i = 0; i < count; i++) {
+            int section = sections + i * sectionSize;
+            if (image.getInt(section + Elf64Shdr.SH_TYPE) == SHT_DYNSYM) {
+                int strtab = sections + image.getInt(section + Elf64Shdr.SH_LINK) * sectionSize;
+                int names = (int) image.getLong(strtab + Elf64Shdr.SH_OFFSET);
+                int from = (int) image.getLong(section + Elf64Shdr.SH_OFFSET);
+                int to = from + (int) image.getLong(section + Elf64Shdr.SH_SIZE);
+                for (int symbol = from; symbol < to; symbol += Elf64Sym.SIZE) {
+                    int value = (int) image.getLong(symbol + Elf64Sym.ST_VALUE);
+                    if (value != 0) {
+                        functions.put(text(image, names + image.getInt(symbol)), value);
+                    }
+                }
+            }
+        }
+        return functions;
+    }
+
+    private static String text(ByteBuffer image, int from) {
+        int to = from;
+        while (image.get(to) != 0) {
+            to++;
+        }
+        byte[] name = new byte[to - from];
+        image.get(from, name);
+        return new String(name, StandardCharsets.US_ASCII);
+    }
+}

@@ -1,0 +1,217 @@
+package dev.ordeal.virtual.kernel.process;
+
+import static dev.ordeal.virtual.kernel.abi.Errno.EFAULT;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPIPE;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.EPIPE_WITHOUT_SIGNAL;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGURG;
+
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.Memory;
+import dev.ordeal.virtual.kernel.host.Ptrace;
+import dev.ordeal.virtual.kernel.host.Registers;
+import dev.ordeal.virtual.kernel.host.SeccompNotifier;
+import dev.ordeal.virtual.kernel.host.Waiting;
+import org.jspecify.annotations.Nullable;
+
+/// Gives a thread its answer, and waits until it stands still again: at its next call, in a loop, or where the [Ptrace] holds it.
+final class Handover {
+    /// A thread whose calls are all [no steps][Program#isStep] is watched like one that makes none.
+    private static final int ASIDES_BETWEEN_LOOKS = 32;
+
+    private final Program program;
+    private final SeccompNotifier notifier;
+
+    Handover(Program program, SeccompNotifier notifier) {
+        this.program = program;
+        this.notifier = notifier;
+    }
+
+    /// Answers a call, and waits for the thread's next one.
+    ///
+    /// @return false if it makes none
+    boolean resume(LinuxThread thread, Result result) {
+        if (result == EPIPE) {
+            program.signals.sendSigpipe(thread);
+        }
+        answer(thread, result == EPIPE_WITHOUT_SIGNAL ? EPIPE : result);
+        boolean hasCalled = awaitCall(thread);
+        if (result == BY_KERNEL && !thread.isOver()) {
+            thread.runAfterwards();
+            program.machine.pollInotify();
+        }
+        return hasCalled;
+    }
+
+    void answer(LinuxThread thread, Result answer) {
+        program.sharedClock.publish();
+        if (thread.isHeld) {
+            Ptrace.interrupt(thread.hostTid);
+        }
+        if (thread.isHeld || thread.mayBeSignalled()) {
+            awaitSleep(thread);
+        }
+        thread.markAnswered();
+        notifier.answer(thread.notification, answer);
+        if (thread.isHeld) {
+            Ptrace.awaitStop(thread.hostTid);
+            thread.runAfterwards();
+            Ptrace.detachWithSignal(thread.hostTid);
+            thread.isHeld = false;
+        }
+    }
+
+    /// A signal wakes a thread in its call for a moment. Older kernels drop an answer that comes just then, and the call is made twice.
+    private static void awaitSleep(LinuxThread thread) {
+        for (Waiting waiting = new Waiting(); thread.realState() == 'R'; ) {
+            waiting.pause(thread.hostTid, "wait for its answer");
+        }
+    }
+
+    // Waiting for the next call
+
+    /// Takes a call that is there. If another thread made it than the one that runs, that one gets a turn later.
+    private void receive(LinuxThread running) {
+        LinuxThread caller = program.processes().thread(notifier.receive());
+        if (caller != null) {
+            caller.beginCall(notifier.last(caller.arguments));
+            if (!program.isStep(caller.call)) {
+                caller.markAnswered();
+                notifier.answer(caller.notification, answerAside(caller));
+            } else if (caller != running) {
+                caller.ready();
+            }
+        }
+    }
+
+    private Result answerAside(LinuxThread caller) {
+        try {
+            return program.dispatch(caller);
+        } catch (Memory.BadAddress | Memory.Gone e) {
+            return EFAULT;
+        }
+    }
+
+    /// Waits until a thread has made its next call. Nothing else of any program runs meanwhile.
+    ///
+    /// @return false if its process ended instead, or if it waits for others without a call
+    boolean awaitCall(LinuxThread thread) {
+        NoSyscallWatchdog watchdog =
+                null; // Nearly all calls come before the first look, and need no clocks.
+        for (int looks = 1; !thread.hasCalled(); looks++) {
+            int ready =
+                    looks % ASIDES_BETWEEN_LOOKS == 0
+                            ? 0
+                            : notifier.poll(thread.process.pidfd, NoSyscallWatchdog.LOOK_MILLIS);
+            if ((ready & 1) != 0) {
+                receive(thread);
+            } else if (ready != 0) {
+                program.lifecycle().reap(thread.process);
+                return false;
+            } else {
+                program.checkMemory();
+                watchdog = watchdog == null ? new NoSyscallWatchdog(thread) : watchdog;
+                watchdog.tick();
+                if (watchdog.maySpin()) {
+                    if (holdInBusyLoop(thread, watchdog)) {
+                        return false;
+                    }
+                    watchdog.postponeLook();
+                }
+            }
+        }
+        return true;
+    }
+
+    void awaitTurn(@Nullable LinuxThread thread) {
+        if (thread != null && awaitCall(thread)) {
+            thread.ready();
+        }
+    }
+
+    /// Whether a thread waits for another one in a loop without calls. Then the others go on, and it looks again later.
+    private boolean holdInBusyLoop(LinuxThread thread, NoSyscallWatchdog watchdog) {
+        if (!Ptrace.seize(thread.hostTid)) {
+            return false;
+        }
+        // A call that it makes meanwhile is not taken. Then the kernel stops it there, and lets it
+        // make the call again, so that this look changes nothing in the run.
+        Ptrace.interrupt(thread.hostTid);
+        for (Waiting waiting = new Waiting(); !Ptrace.hasStopped(thread.hostTid); ) {
+            waiting.pause(thread.hostTid, "stop");
+            if (thread.process.hasEnded(0)) {
+                return false;
+            }
+        }
+        boolean isInLoop =
+                Ptrace.stoppedAtEvent()
+                        && Registers.get(thread.hostTid, Registers.CALL) < 0
+                        && (watchdog.isLong() || BusyLoop.pauses(thread));
+        BusyLoop loop = isInLoop ? BusyLoop.of(thread, watchdog.mayHoldCountingLoop()) : null;
+        if (loop == null) {
+            Ptrace.detachWithSignal(thread.hostTid);
+            return false;
+        }
+        if (loop.kind == BusyLoop.Kind.COUNTS) {
+            thread.countingLoops++;
+            program.log(
+                    thread
+                            + " loops without a system call, so others go on. What it counts meanwhile may differ between runs");
+        }
+        thread.busyLoop = loop;
+        thread.retryIn(loop.pauseNanos());
+        return true;
+    }
+
+    /// Lets a thread look once more whether it can leave its loop.
+    void stepBusyLoop(LinuxThread thread, BusyLoop loop) {
+        if (thread.isToBePreempted) {
+            thread.isToBePreempted = false;
+            long unused =
+                    Linux.call(SystemCall.TGKILL, thread.process.hostPid, thread.hostTid, SIGURG);
+        }
+        if (loop.goesRound(thread)) {
+            thread.retryIn(loop.pauseNanos());
+            return;
+        }
+        thread.busyLoop = null;
+        Ptrace.detachWithSignal(thread.hostTid);
+        awaitTurn(thread);
+    }
+
+    /// Lets the kernel carry out a call, and holds the thread at the event that it leads to.
+    ///
+    /// @param stops the number that the thread has then
+    /// @return false if the call failed, so that the thread made another one, or ended
+    boolean holdAtEvent(LinuxThread thread, int stops) {
+        if (!thread.isHeld && !Ptrace.seize(thread.hostTid)) {
+            throw new IllegalStateException("cannot hold " + thread);
+        }
+        thread.isHeld = false;
+        answer(thread, BY_KERNEL);
+        for (Waiting waiting = new Waiting(); ; ) {
+            if (Ptrace.hasStopped(stops)) {
+                if (Ptrace.stoppedAtEvent()) {
+                    return true;
+                }
+                Ptrace.detachWithSignal(stops); // A signal came first, so the call failed.
+                boolean unused = awaitCall(thread);
+                return false;
+            }
+            waiting.pause(thread.hostTid, "finish " + thread.call);
+            int ready = notifier.poll(thread.process.pidfd, 0);
+            if ((ready & 1) != 0) {
+                receive(thread);
+                if (thread.hasCalled()) {
+                    thread.isHeld = true;
+                    return false;
+                }
+            } else if (ready != 0) {
+                program.lifecycle().reap(thread.process);
+                return false;
+            }
+        }
+    }
+}

@@ -1,0 +1,239 @@
+package dev.ordeal.virtual.kernel.process;
+
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+
+import dev.ordeal.virtual.kernel.fd.FdTable;
+import dev.ordeal.virtual.kernel.host.IdMap;
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.Memory;
+import dev.ordeal.virtual.kernel.host.MemoryMap;
+import dev.ordeal.virtual.kernel.host.Ptrace;
+import dev.ordeal.virtual.kernel.patch.AddressSpace;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// One process of a [Program]: an address space, descriptors and threads.
+public final class LinuxProcess {
+    private static final int PAGE_BYTES = 4096;
+    private static final long LONGEST_END = 60_000_000_000L;
+
+    public final Program program;
+
+    /// Who hears of its end; null if none of the program's processes does.
+    @Nullable LinuxProcess parent;
+
+    /// Its number, as the supervisor sees it.
+    public final int hostPid;
+
+    /// Its number, as the program sees it.
+    public final int pid;
+
+    /// By which its end is awaited.
+    public final int pidfd;
+
+    public final AddressSpace addressSpace;
+    public final Memory memory;
+    public final Map<Integer, LinuxThread> threads = new LinkedHashMap<>();
+    int threadsBegun;
+    public final List<IntervalTimer> timers = new ArrayList<>();
+    public FdTable fds;
+
+    /// Says which processes mean the same by an address.
+    long space;
+
+    /// The thread of its parent that waits until it starts another program, or ends (`vfork`).
+    @Nullable LinuxThread vforkParent;
+
+    /// Its first thread, if that has asked to end before the others.
+    @Nullable LinuxThread retired;
+
+    /// The thread that started its last child.
+    @Nullable LinuxThread lastMaker;
+
+    /// Null unless its program has `Detours`.
+    @Nullable Batch batch;
+
+    public GoSysmon sysmon = new GoSysmon(this);
+
+    /// How often it may have been sent a signal. Its waiting threads have to look each time.
+    long signalsSent;
+
+    /// The virtual time that its threads have worked, and those of its children that have ended.
+    public long busyNanos;
+
+    public long childrensNanos;
+
+    boolean over;
+    public @Nullable IntervalTimer alarm;
+
+    /// Covers where it shares memory with files of the disk; null if that has to be looked up.
+    public @Nullable List<MemoryMap.Region> sharedFiles;
+
+    private @Nullable IdMap users;
+    private @Nullable IdMap groups;
+
+    LinuxProcess(
+            Program program, @Nullable LinuxProcess parent, int hostPid, long space, FdTable fds) {
+        this.program = program;
+        this.parent = parent;
+        this.hostPid = hostPid;
+        this.space = space;
+        this.fds = fds;
+        addressSpace = new AddressSpace(hostPid);
+        memory = addressSpace.memory;
+        pidfd = Linux.pidfdOpen(hostPid);
+        pid = innerNumber(hostPid, hostPid);
+    }
+
+    /// The number of a thread in its own namespace.
+    static int innerNumber(int process, int thread) {
+        return innermost("/proc/" + process + "/task/" + thread, "NSpid:", thread);
+    }
+
+    /// Its thread that the program knows by this number.
+    public @Nullable LinuxThread thread(int number) {
+        return threads.values().stream()
+                .filter(each -> each.tid() == number)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// The number of its group of processes, as the program sees it.
+    int pgid() {
+        return innermost("/proc/" + hostPid, "NSpgid:", -1);
+    }
+
+    /// Its parent for the kernel, as the supervisor sees it.
+    int parentId() {
+        return innermost("/proc/" + hostPid, "PPid:", -1);
+    }
+
+    /// The last number of a line in the status of a process or thread.
+    private static int innermost(String directory, String name, int otherwise) {
+        String status = Linux.text(directory + "/status");
+        int line = status.indexOf(name);
+        if (line < 0) {
+            return otherwise;
+        }
+        int end = status.indexOf('\n', line);
+        return Integer.parseInt(status.substring(status.lastIndexOf('\t', end) + 1, end).trim());
+    }
+
+    public boolean hasOpen(int fd) {
+        return fds.get(fd) != null || !Linux.readlink("/proc/" + hostPid + "/fd/" + fd).isEmpty();
+    }
+
+    /// The lowest descriptor that it does not use, from one on.
+    public int freeFd(int least) {
+        int fd = least;
+        while (hasOpen(fd)) {
+            fd++;
+        }
+        return fd;
+    }
+
+    /// Whether its limit allows so many more descriptors. It is looked from above, where mostly all are free.
+    public boolean hasRoomFor(int count) {
+        int free = 0;
+        for (int each = Linux.rlimitNofile(hostPid) - 1; each >= 0 && free < count; each--) {
+            free += hasOpen(each) ? 0 : 1;
+        }
+        return free == count;
+    }
+
+    /// How it sees users.
+    public IdMap users() {
+        IdMap seen = users == null ? IdMap.of(hostPid, "uid") : users;
+        users = seen;
+        return seen;
+    }
+
+    public IdMap groups() {
+        IdMap seen = groups == null ? IdMap.of(hostPid, "gid") : groups;
+        groups = seen;
+        return seen;
+    }
+
+    void forgetIdMaps() {
+        users = null;
+        groups = null;
+    }
+
+    /// The memory that it really takes, without what it shares.
+    long residentBytes() {
+        String[] pages = Linux.text("/proc/" + hostPid + "/statm").split(" ", 4);
+        return pages.length < 4
+                ? 0
+                : (Long.parseLong(pages[1]) - Long.parseLong(pages[2])) * PAGE_BYTES;
+    }
+
+    boolean hasEnded(int milliseconds) {
+        return Linux.readable(pidfd, pidfd, milliseconds) != 0;
+    }
+
+    /// Waits for the end of a process that cannot go on.
+    void awaitEnd() {
+        long begun = Linux.clock(CLOCK_MONOTONIC);
+        do {
+            if (Linux.clock(CLOCK_MONOTONIC) - begun > LONGEST_END) {
+                throw new IllegalStateException(this + " does not end");
+            }
+            reapThreads();
+        } while (!hasEnded(10));
+        reapThreads();
+    }
+
+    /// A thread that ends while the [Ptrace] has it stays until the tracer takes note, and so does its process.
+    private void reapThreads() {
+        for (LinuxThread each : threads.values()) {
+            boolean unused = Ptrace.hasStopped(each.hostTid);
+        }
+    }
+
+    /// It has another program now.
+    ///
+    /// @param newSpace says which processes mean the same by an address
+    void exec(long newSpace) {
+        if (parent != null && fds == parent.fds) {
+            fds = fds.copy();
+        }
+        fds.exec();
+        program.locks.wakeWaiters();
+        timers.forEach(IntervalTimer::close);
+        timers.clear();
+        space = newSpace;
+        retired = null;
+        batch = null;
+        sysmon = new GoSysmon(this);
+        addressSpace.close();
+    }
+
+    /// Ends what it had. Its parent still hears of its end.
+    void end() {
+        over = true;
+        for (LinuxThread each : threads.values()) {
+            each.end();
+        }
+        threads.clear();
+        for (IntervalTimer each : timers) {
+            each.close();
+        }
+        if (alarm != null) {
+            alarm.close();
+        }
+        if (parent == null || parent.fds != fds) {
+            fds.closeAll();
+        }
+        addressSpace.close();
+        Linux.close(pidfd);
+        program.locks.forget(this);
+    }
+
+    @Override
+    public String toString() {
+        return program.name + "/" + pid;
+    }
+}

@@ -1,0 +1,356 @@
+package dev.ordeal.virtual.kernel.process;
+
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+
+import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.Memory;
+import dev.ordeal.virtual.kernel.host.Ptrace;
+import dev.ordeal.virtual.kernel.host.SeccompNotifier;
+import dev.ordeal.virtual.world.Strand;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// One thread of a program. It runs until its next system call, which is answered when the scheduler draws it again. While it waits, its
+/// call stays unanswered.
+public final class LinuxThread extends Strand {
+    public static final long NEVER = Long.MAX_VALUE;
+
+    /// Runtimes that poll every few microseconds would be most of the work. POSIX lets a sleep be longer.
+    public static final long SHORTEST_SLEEP = 1_000_000;
+
+    public final LinuxProcess process;
+
+    /// Its number, as the supervisor sees it.
+    final int hostTid;
+
+    /// Which thread of its process it is, in the order in which they began.
+    private final int ordinal;
+
+    private int tid;
+
+    // The call that it has made
+    long notification;
+    public SystemCall call = SystemCall.UNKNOWN;
+    private int callNumber;
+    public final long[] arguments = new long[6];
+
+    /// The address of the instruction after the call.
+    long returnsTo;
+
+    private long callsMade;
+    private long callsAnswered;
+    private long signalsBeforeCall;
+
+    // Waiting
+    private boolean queued;
+    private boolean waited;
+    private boolean woken;
+    private boolean timedOut;
+
+    /// The bytes that its call has written or read so far, while it waits to go on with the rest.
+    public int transferred;
+
+    /// Whether a signal handler with `SA_RESTART` restarts its call; see signal(7).
+    public boolean honorsSaRestart;
+
+    /// The address of the signals that it blocks during this call; 0 if there is none.
+    public long sigmask;
+
+    /// Tells the program the nanoseconds that its call has not waited; null if it does not ask.
+    public @Nullable LongConsumer timeLeft;
+
+    @Nullable BooleanSupplier resumption;
+
+    /// What a `FileDescription` runs when the thread may go on.
+    public final Runnable waker = this::wake;
+
+    /// No signal ends such a wait.
+    public boolean waitsForDisk;
+
+    /// While it calls `sigsuspend` in place of its own call.
+    @Nullable WaitMask suspendedBy;
+
+    private long deadline = NEVER;
+
+    private @Nullable Runnable afterwards;
+
+    /// Where the kernel writes a zero when the thread ends, and wakes who waits there.
+    long clearChildTid;
+
+    /// The [signals of its process][LinuxProcess#signalsSent] after which none was pending for it.
+    long signalsSeen;
+
+    /// Whether the [Ptrace] still has it, after a program could not be started.
+    boolean isHeld;
+
+    /// While it waits for another thread without a call.
+    @Nullable BusyLoop busyLoop;
+
+    /// How often it was held in a loop that counts, since its last call.
+    int countingLoops;
+
+    /// Whether Go has sent it a signal that it has not got yet.
+    boolean isToBePreempted;
+
+    /// The virtual time that it has worked.
+    public long busyNanos;
+
+    private long countedUntil;
+    private boolean over;
+
+    LinuxThread(LinuxProcess process, int hostTid) {
+        super(process.program, process.program.newNumber());
+        this.process = process;
+        this.hostTid = hostTid;
+        ordinal = process.threadsBegun++;
+        process.program.addThread(this);
+    }
+
+    @Override
+    protected void run() {
+        queued = false;
+        if (!over) {
+            countedUntil = process.program.nanos();
+            process.program.timeSlice().take(this);
+            countWork();
+        }
+    }
+
+    /// Adds the virtual time of its turn so far to its work, and to that of its process.
+    public void countWork() {
+        long nanos = process.program.nanos() - countedUntil;
+        countedUntil += nanos;
+        busyNanos += nanos;
+        process.busyNanos += nanos;
+    }
+
+    /// The time that the processor has worked for its process, in which no other thread runs meanwhile.
+    long workedNanos() {
+        return Linux.clock((~process.hostPid << 3) | 2);
+    }
+
+    /// The part of that outside of the kernel. It grows in steps of some milliseconds.
+    long ownCodeNanos() {
+        return Linux.clock((~process.hostPid << 3) | 1);
+    }
+
+    /// As `ps` shows it: `R` if it runs or waits for a processor, `Z` if it has ended, `X` if it is gone.
+    char realState() {
+        String stat = Linux.text("/proc/" + process.hostPid + "/task/" + hostTid + "/stat");
+        return stat.isEmpty() ? 'X' : stat.charAt(stat.lastIndexOf(") ") + 2);
+    }
+
+    /// Its number, as the program sees it.
+    int tid() {
+        if (tid == 0) {
+            tid = LinuxProcess.innerNumber(process.hostPid, hostTid);
+        }
+        return tid;
+    }
+
+    public Memory memory() {
+        return process.memory;
+    }
+
+    /// It has made another call.
+    void beginCall(SeccompNotifier.Notification made) {
+        notification = made.id();
+        callNumber = made.number();
+        call = SystemCall.of(callNumber);
+        returnsTo = made.returnsTo();
+        resumption = null;
+        honorsSaRestart = true;
+        sigmask = 0;
+        timeLeft = null;
+        callsMade++;
+        signalsBeforeCall = process.signalsSent;
+        waited = false;
+        woken = false;
+        timedOut = false;
+        waitsForDisk = false;
+        transferred = 0;
+        countingLoops = 0;
+        deadline = NEVER;
+    }
+
+    /// Fails its call, and names it in the program's log.
+    ///
+    /// @param what the part of the call that is not supported; empty for all of it
+    public Errno refuse(String what, Errno errno) {
+        logUnsupported(what, "returned " + errno);
+        return errno;
+    }
+
+    /// Says in the program's log that a part of its call has no effect.
+    public void logIgnored(String what) {
+        logUnsupported(what, "ignored");
+    }
+
+    private void logUnsupported(String what, String outcome) {
+        String part = what.isEmpty() ? "" : " (" + what + ")";
+        process.program.log("unsupported system call " + place() + part + ": " + outcome);
+    }
+
+    /// Leaves its call to the kernel, under the eyes of something else than [Handover#resume].
+    Result resumeBy(BooleanSupplier resumption) {
+        this.resumption = resumption;
+        return BY_KERNEL;
+    }
+
+    /// A call that has moved some bytes returns their number, and leaves the failure to the next one.
+    public Result transferredOr(Result failure) {
+        return transferred > 0 ? Result.of(transferred) : failure;
+    }
+
+    void markAnswered() {
+        callsAnswered = callsMade;
+    }
+
+    /// Whether it has made a call since the last answer, and so stands still.
+    boolean hasCalled() {
+        return callsMade > callsAnswered;
+    }
+
+    /// Whether a signal may have come since it made its call.
+    boolean mayBeSignalled() {
+        return signalsBeforeCall != process.signalsSent;
+    }
+
+    public long callsMade() {
+        return callsMade;
+    }
+
+    // Waiting
+
+    /// Lets it go on when the scheduler draws it.
+    void ready() {
+        if (!queued && !over) {
+            queued = true;
+            process.program.ready(this);
+        }
+    }
+
+    /// It may look again whether it can go on.
+    void wake() {
+        if (waited && hasCalled()) {
+            ready();
+        }
+    }
+
+    /// What it waited for has come, and will not be there when it looks again.
+    void wakeForGood() {
+        woken = true;
+        wake();
+    }
+
+    boolean isWoken() {
+        return woken;
+    }
+
+    /// Whether this call has waited before, and is looked at again.
+    public boolean hasWaited() {
+        return waited;
+    }
+
+    /// Whether the time until which it wanted to wait has come.
+    public boolean hasTimedOut() {
+        return timedOut;
+    }
+
+    /// Waits at most until a time of the world. Only the first look at a call sets it.
+    public void setDeadline(long time) {
+        if (!waited) {
+            deadline = time;
+        }
+    }
+
+    boolean hasDeadline() {
+        return deadline != NEVER;
+    }
+
+    /// To be called when its wait ends.
+    public void writeTimeLeft() {
+        if (timeLeft != null && hasDeadline()) {
+            try {
+                timeLeft.accept(Math.max(0, deadline - process.program.nanos()));
+            } catch (Memory.BadAddress e) {
+                // It gave no address, or that of a constant, which Linux accepts too.
+            }
+        }
+    }
+
+    /// Looks at its call again after a while, whatever happens.
+    public void retryIn(long nanos) {
+        long mine = callsMade;
+        process.program.after(
+                nanos,
+                () -> {
+                    if (callsMade == mine) {
+                        ready();
+                    }
+                });
+    }
+
+    /// Does something when the kernel has carried out the call.
+    public void afterwards(Runnable task) {
+        afterwards = task;
+    }
+
+    /// The same before the program sees the answer.
+    void holdAfterAnswer(Runnable task) {
+        isHeld = isHeld || Ptrace.seize(hostTid);
+        afterwards = task;
+    }
+
+    void runAfterwards() {
+        Runnable task = afterwards;
+        afterwards = null;
+        if (task != null) {
+            task.run();
+        }
+    }
+
+    /// The call cannot be answered yet.
+    void block() {
+        if (!waited) {
+            waited = true;
+            process.sysmon.onBlocked(this);
+            if (deadline != NEVER) {
+                long mine = callsMade;
+                process.program.after(
+                        deadline - process.program.nanos(),
+                        () -> {
+                            if (callsMade == mine && !over) {
+                                timedOut = true;
+                                ready();
+                            }
+                        });
+            }
+        }
+    }
+
+    // The end
+
+    void end() {
+        over = true;
+        process.program.removeThread(this);
+    }
+
+    public boolean isOver() {
+        return over;
+    }
+
+    @Override
+    protected String name() {
+        return process.pid + "." + ordinal;
+    }
+
+    @Override
+    protected String place() {
+        return call == SystemCall.UNKNOWN ? Integer.toString(callNumber) : call.toString();
+    }
+}

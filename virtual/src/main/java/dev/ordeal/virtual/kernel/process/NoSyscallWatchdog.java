@@ -1,0 +1,75 @@
+package dev.ordeal.virtual.kernel.process;
+
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
+
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.host.Linux;
+
+/// For how long a thread has made no system call. The time counts in which it works, or waits in the real kernel. A busy machine, or one
+/// that sleeps, adds nothing: a node must not be killed for that.
+final class NoSyscallWatchdog {
+    static final int LOOK_MILLIS = 10;
+
+    private static final long SECOND = 1_000_000_000;
+    private static final int SECONDS_BETWEEN_WORDS = 10;
+    private static final int MOST_SECONDS = 120;
+    private static final int MOST_COUNTING_SPINS = 20;
+
+    private final LinuxThread thread;
+    private final long workedBefore;
+    private final long ownCodeBefore;
+    private long worked;
+    private long waited;
+
+    private long nextLook;
+    private long suspectAt = SECOND;
+
+    private int toldSeconds;
+
+    NoSyscallWatchdog(LinuxThread thread) {
+        this.thread = thread;
+        workedBefore = thread.workedNanos();
+        ownCodeBefore = thread.ownCodeNanos();
+    }
+
+    /// No call has come for the time of another look. Says so in the log now and then, and ends the process at last.
+    void tick() {
+        long before = worked;
+        worked = thread.workedNanos() - workedBefore;
+        if (worked == before && thread.realState() != 'R') {
+            waited += LOOK_MILLIS * 1_000_000L;
+        }
+        if ((worked + waited) / SECOND >= toldSeconds + SECONDS_BETWEEN_WORDS) {
+            toldSeconds += SECONDS_BETWEEN_WORDS;
+            thread.process.program.log(
+                    thread + " has made no system call for " + toldSeconds + " seconds");
+        }
+        if (toldSeconds >= MOST_SECONDS) {
+            long unused = Linux.call(SystemCall.KILL, thread.process.hostPid, SIGKILL, 0);
+        }
+    }
+
+    /// Whether it is time to look for a [BusyLoop]. Not before the program has run: a stop could cut short what the kernel does for its last call.
+    boolean maySpin() {
+        return worked > nextLook && thread.ownCodeNanos() > ownCodeBefore;
+    }
+
+    /// Whether it has worked for so long that a close look is cheap beside that.
+    boolean isLong() {
+        return worked > suspectAt;
+    }
+
+    /// Whether it has worked for longer than nearly any work takes. A loop that has outlasted many turns of the others is endless, and is
+    /// left to be killed.
+    boolean mayHoldCountingLoop() {
+        return worked > 5 * SECOND && thread.countingLoops < MOST_COUNTING_SPINS;
+    }
+
+    /// It was looked at, and does not spin.
+    void postponeLook() {
+        nextLook = worked + Math.min(worked, SECOND);
+        if (isLong()) {
+            suspectAt = worked + 5 * SECOND;
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package dev.ordeal.virtual.kernel.process;
+
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGCHLD;
+
+import dev.ordeal.virtual.kernel.fd.FdTable;
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.SignalState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The processes and threads of a program.
+public final class Processes {
+    private final Program program;
+    private final List<LinuxProcess> alive = new ArrayList<>();
+
+    /// Those that have ended, until their parents hear of it.
+    private final List<LinuxProcess> ended = new ArrayList<>();
+
+    private final Map<Integer, LinuxThread> threads = new HashMap<>();
+    private long spaces;
+
+    Processes(Program program) {
+        this.program = program;
+    }
+
+    public List<LinuxProcess> alive() {
+        return List.copyOf(alive);
+    }
+
+    boolean areSeveral() {
+        return alive.size() > 1;
+    }
+
+    /// The thread with this number; null if it has not made a call yet.
+    @Nullable LinuxThread thread(int id) {
+        return threads.get(id);
+    }
+
+    /// Those that a process has started, and not yet heard the end of.
+    List<LinuxProcess> children(LinuxProcess parent) {
+        forgetReaped();
+        List<LinuxProcess> children = new ArrayList<>(alive);
+        children.addAll(ended);
+        children.removeIf(each -> each.parent != parent);
+        return children;
+    }
+
+    /// Forgets the ended processes that the kernel keeps no longer.
+    ///
+    /// @return the time that they have worked, which counts for their parents
+    public long forgetReaped() {
+        long nanos = 0;
+        for (LinuxProcess each : List.copyOf(ended)) {
+            LinuxProcess parent = each.parent;
+            if (parent == null
+                    || !Linux.text("/proc/" + each.hostPid + "/status").contains("State:\tZ")) {
+                ended.remove(each);
+                long worked = each.busyNanos + each.childrensNanos;
+                nanos += worked;
+                if (parent != null) {
+                    parent.childrensNanos += worked;
+                }
+            }
+        }
+        return nanos;
+    }
+
+    /// The parent of a process has ended. An ancestor takes its place if it has asked for that.
+    void reparent(LinuxProcess orphan) {
+        int id = orphan.parentId();
+        orphan.parent = alive.stream().filter(each -> each.hostPid == id).findFirst().orElse(null);
+    }
+
+    /// The first process, with its first thread.
+    LinuxThread first(int id, FdTable descriptors) {
+        LinuxProcess process = new LinuxProcess(program, null, id, spaces++, descriptors);
+        alive.add(process);
+        return add(process, id);
+    }
+
+    /// A process that another one has started.
+    LinuxProcess child(LinuxThread maker, int id, boolean sharesMemory, boolean sharesDescriptors) {
+        LinuxProcess parent = maker.process;
+        LinuxProcess child =
+                new LinuxProcess(
+                        program,
+                        parent,
+                        id,
+                        sharesMemory ? parent.space : spaces++,
+                        sharesDescriptors ? parent.fds : parent.fds.copy());
+        child.addressSpace.scanned.addAll(parent.addressSpace.scanned);
+        parent.lastMaker = maker;
+        alive.add(child);
+        return child;
+    }
+
+    LinuxThread add(LinuxProcess process, int id) {
+        LinuxThread thread = new LinuxThread(process, id);
+        process.threads.put(id, thread);
+        threads.put(id, thread);
+        return thread;
+    }
+
+    void remove(LinuxThread thread) {
+        thread.end();
+        thread.process.threads.remove(thread.hostTid);
+        threads.remove(thread.hostTid);
+    }
+
+    /// A thread has started another program in its process: the others are gone, and it is the first one.
+    LinuxThread exec(LinuxThread thread) {
+        LinuxProcess process = thread.process;
+        for (LinuxThread each : List.copyOf(process.threads.values())) {
+            if (each != thread || thread.hostTid != process.hostPid) {
+                remove(each);
+            }
+        }
+        process.exec(spaces++);
+        return thread.hostTid == process.hostPid ? thread : add(process, process.hostPid);
+    }
+
+    void markEnded(LinuxProcess process) {
+        threads.values().removeIf(each -> each.process == process);
+        alive.remove(process);
+        LinuxProcess parent = process.parent;
+        if (parent != null
+                && !parent.over
+                && !SignalState.of(parent.hostPid, parent.hostPid).ignores(SIGCHLD)) {
+            ended.add(process);
+        }
+        process.end();
+    }
+}

@@ -1,0 +1,357 @@
+package dev.ordeal.virtual.kernel.process;
+
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME_ALARM;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME_COARSE;
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_TAI;
+import static dev.ordeal.virtual.kernel.abi.Errno.EMFILE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NONBLOCK;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
+
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.fd.Console;
+import dev.ordeal.virtual.kernel.fd.FdTable;
+import dev.ordeal.virtual.kernel.fd.FileDescription;
+import dev.ordeal.virtual.kernel.fd.Stdin;
+import dev.ordeal.virtual.kernel.host.Launcher;
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.SeccompNotifier;
+import dev.ordeal.virtual.world.Equipment;
+import dev.ordeal.virtual.world.Network;
+import dev.ordeal.virtual.world.Node;
+import dev.ordeal.virtual.world.Timers;
+import dev.ordeal.virtual.world.World;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// A program with all processes that it starts, as the handlers of its system calls see it.
+@SuppressWarnings("this-escape") // Its parts only keep the reference.
+public abstract class Program extends Node {
+    /// What is to be started.
+    ///
+    /// @param directory where it starts, as the program sees it
+    public record Start(
+            List<String> command,
+            Map<String, String> environment,
+            Path directory,
+            Folders folders,
+            Equipment equipment) {}
+
+    /// What the program finds on its machine. The rest of the real file system is there, too, and read-only.
+    ///
+    /// @param own where it may write
+    /// @param view where the program finds that directory: the same path in each run
+    /// @param machine a directory for what its machine keeps beside that, such as `/tmp`
+    /// @param visible what it needs of directories that the machine has its own of, such as its program below `/tmp`
+    /// @param neighbours the directories of other nodes, by where it finds them; it can only read them
+    public record Folders(
+            Path own,
+            Path view,
+            Path machine,
+            List<Path> visible,
+            SortedMap<Path, Path> neighbours) {}
+
+    /// Who takes what a program prints, line by line.
+    public record Printed(Consumer<String> output, Consumer<String> errors) {}
+
+    /// What each machine has.
+    public static final long MEMORY_BYTES = 4L << 30;
+
+    private final World world;
+    private final Printed printed;
+    private final Set<String> logged = new HashSet<>();
+    private final Stdin input = new Stdin();
+    private final Console output;
+    private final Console errors;
+    public final Equipment equipment;
+    final SharedClock sharedClock = new SharedClock(this);
+    public final Signals signals;
+    public final Paths paths;
+    public final FileLocks locks;
+    public final MachineState machine;
+    public final Futexes futexes = new Futexes();
+    final Handover handover;
+    private final Launcher launched;
+    private final SeccompNotifier notifier;
+    private final Processes processes = new Processes(this);
+    private final ProcessLifecycle lifecycle;
+    private final TimeSlice timeSlice;
+    private boolean over;
+
+    /// Starts the launcher, and waits for its first call.
+    ///
+    /// @param seccompFilter as the launcher takes it
+    protected Program(World world, String name, Start start, Printed printed, String seccompFilter)
+            throws IOException {
+        super(world.net.host(name), world.newRandom());
+        this.world = world;
+        this.printed = printed;
+        output = new Console(printed.output);
+        errors = new Console(printed.errors);
+        equipment = start.equipment;
+        signals = new Signals(this);
+        paths = new Paths(start.folders);
+        machine = MachineState.of(host);
+        locks = FileLocks.of(world.net);
+        disk.keepInMemory(paths.inMemory());
+        launched =
+                Launcher.start(arguments(start, seccompFilter), new TreeMap<>(start.environment));
+        notifier = SeccompNotifier.of(launched);
+        handover = new Handover(this, notifier);
+        lifecycle = new ProcessLifecycle(this, notifier, handover, futexes);
+        timeSlice = new TimeSlice(this, handover, lifecycle);
+    }
+
+    /// Gives the first process its standard streams, and its first turn.
+    protected final void begin() {
+        FdTable descriptors = new FdTable();
+        descriptors.put(0, input, false);
+        descriptors.put(1, output, false);
+        descriptors.put(2, errors, false);
+        lifecycle.begin(descriptors);
+        machine.add(this);
+    }
+
+    /// Decides about the call that a thread has made.
+    protected abstract Result dispatch(LinuxThread thread);
+
+    /// Whether a call takes a turn and virtual time. The others are answered at once.
+    protected abstract boolean isStep(SystemCall call);
+
+    private List<String> arguments(Start start, String seccompFilter) {
+        byte[] address = host.address.getAddress();
+        long number = 0;
+        for (byte each : address) {
+            number = (number << 8) | (each & 0xff);
+        }
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(
+                                "-h",
+                                name,
+                                "-a",
+                                Long.toString(number),
+                                "-p",
+                                Integer.toString(100 + random.nextInt(30_000))));
+        arguments.addAll(List.of("-f", seccompFilter));
+        arguments.addAll(paths.binds());
+        arguments.addAll(List.of("-d", start.directory.toString(), "--"));
+        arguments.addAll(start.command);
+        return arguments;
+    }
+
+    /// Ends a program that takes more than its machine has, as Linux does it.
+    void checkMemory() {
+        long bytes = 0;
+        for (LinuxProcess each : processes.alive()) {
+            bytes += each.residentBytes();
+        }
+        if (bytes > MEMORY_BYTES) {
+            log("the program took more than 4 GiB of memory, and was killed");
+            for (LinuxProcess each : processes.alive()) {
+                long unused = Linux.call(SystemCall.KILL, each.hostPid, SIGKILL, 0);
+            }
+        }
+    }
+
+    // The world
+
+    public int socket() {
+        return notifier.socket();
+    }
+
+    public Network network() {
+        return world.net;
+    }
+
+    public long nanos() {
+        return world.nanos();
+    }
+
+    int newNumber() {
+        return world.scheduler.newNumber();
+    }
+
+    public long syncNanos() {
+        return world.syncNanos();
+    }
+
+    public void advanceClock(long nanos) {
+        world.scheduler.works(nanos);
+    }
+
+    void after(long nanos, Runnable task) {
+        Timers.Timer unused = world.after(this, Math.max(0, nanos), task);
+    }
+
+    void ready(LinuxThread thread) {
+        world.scheduler.ready(thread);
+    }
+
+    void addThread(LinuxThread thread) {
+        world.scheduler.begins(thread);
+    }
+
+    void removeThread(LinuxThread thread) {
+        world.scheduler.ends(thread);
+    }
+
+    /// Notes a call in the trace of the run.
+    void traceCall(int call, long answer) {
+        world.mix(31L * call + answer);
+    }
+
+    /// What one of Linux' clocks shows.
+    public long time(int clock) {
+        return switch (clock) {
+            case CLOCK_REALTIME, CLOCK_REALTIME_COARSE, CLOCK_REALTIME_ALARM, CLOCK_TAI ->
+                    this.clock.wallNanos();
+            default -> this.clock.monotonicNanos();
+        };
+    }
+
+    /// When one of Linux' clocks will show a time.
+    public long worldTime(int clock, long time) {
+        return nanos() + time - time(clock);
+    }
+
+    public void logRefusedWrite(String path) {
+        log(
+                "the program wants to write "
+                        + path
+                        + ", which it cannot: it has its folder, and /tmp for itself");
+    }
+
+    /// Says something about the program in its log, once.
+    void log(String line) {
+        if (logged.add(line)) {
+            printed.errors.accept("ordeal: " + line);
+        }
+    }
+
+    // Processes
+
+    public Processes processes() {
+        return processes;
+    }
+
+    ProcessLifecycle lifecycle() {
+        return lifecycle;
+    }
+
+    public TimeSlice timeSlice() {
+        return timeSlice;
+    }
+
+    /// Its last process has ended.
+    void finish() {
+        if (over) {
+            return;
+        }
+        over = true;
+        machine.remove(this);
+        output.flushLastLine();
+        errors.flushLastLine();
+        String unused = launched.awaitEnd();
+        notifier.close();
+        if (!isDead()) {
+            world.crash(this);
+        }
+    }
+
+    /// The node is killed, with everything in it.
+    @Override
+    protected void crashed() {
+        if (!over) {
+            List<LinuxProcess> killed = processes.alive();
+            for (LinuxProcess each : killed) {
+                long unused = Linux.call(SystemCall.KILL, each.hostPid, SIGKILL, 0);
+            }
+            for (LinuxProcess each : killed) {
+                each.awaitEnd();
+                processes.markEnded(each);
+            }
+            finish();
+        }
+    }
+
+    /// Writes to the standard input of the program.
+    public void write(byte[] bytes) {
+        input.add(bytes);
+    }
+
+    /// The program reads the end of its standard input.
+    public void endInput() {
+        input.end();
+    }
+
+    /// Whether all its processes have ended.
+    public boolean isOver() {
+        return over;
+    }
+
+    /// As a shell says it: 128 and the number of the signal, if one ended the program.
+    public int exitCode() {
+        return launched.exitCode();
+    }
+
+    // Descriptors
+
+    /// Gives a process the lowest free descriptor for something new.
+    ///
+    /// @param flags may have `O_NONBLOCK` and `O_CLOEXEC`; `SOCK_NONBLOCK`, `EFD_CLOEXEC` and their like have the same values
+    public Result openNew(LinuxThread thread, FileDescription description, int flags) {
+        description.nonblocking = (flags & O_NONBLOCK) != 0;
+        return open(thread, description, (flags & O_CLOEXEC) != 0);
+    }
+
+    /// Opens both ends of something new, and writes their descriptors to an address.
+    public Result openPair(LinuxThread thread, FileDescription[] ends, int flags, long to) {
+        if (!thread.process.hasRoomFor(2)) {
+            ends[0].release();
+            ends[1].release();
+            return EMFILE;
+        }
+        int first = (int) openNew(thread, ends[0], flags).raw();
+        int second = (int) openNew(thread, ends[1], flags).raw();
+        thread.memory().putInts(to, first, second);
+        return OK;
+    }
+
+    public Result open(LinuxThread thread, FileDescription description, boolean cloexec) {
+        return open(thread, description, cloexec, -1);
+    }
+
+    /// Gives a process a descriptor of the kernel's.
+    public Result openFile(LinuxThread thread, int file, boolean cloexec) {
+        int made = notifier.addFd(thread.notification, file, cloexec, -1);
+        if (made >= 0) {
+            thread.process.fds.close(made); // What is known of an earlier one with this number.
+        }
+        return Result.ofRaw(made);
+    }
+
+    /// Gives a process a descriptor for something that is answered here.
+    ///
+    /// @param at its number; negative: the lowest free one
+    public Result open(LinuxThread thread, FileDescription description, boolean cloexec, int at) {
+        int made = notifier.addFd(thread.notification, description.lookalike(), cloexec, at);
+        if (made >= 0) {
+            thread.process.fds.put(made, description, cloexec);
+        } else {
+            description.release();
+        }
+        return Result.ofRaw(made);
+    }
+}
