@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,7 +10,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,5 +133,29 @@ final class AsRealIT {
                         classes,
                         Programs.class.getName(),
                         program.name()));
+    }
+
+    /// A new row `simulated` in the table needs a line in `calls.py`.
+    @Test
+    void everySimulatedCall() throws IOException, InterruptedException {
+        List<SystemCall> calls =
+                Stream.of(SystemCall.values())
+                        .filter(SystemCall::exists)
+                        .filter(call -> Dispatcher.treatment(call) instanceof Row.Simulated)
+                        .toList();
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                "python3",
+                                Path.of("src/test/python/calls.py").toAbsolutePath().toString()));
+        calls.forEach(call -> command.add(call + "=" + call.number));
+
+        List<String> lines = simulated(command);
+
+        assertThat(lines).isEqualTo(real(command)).endsWith("exit code 0");
+        assertThat(calls)
+                .filteredOn(call -> lines.stream().noneMatch(line -> line.startsWith(call + ": ")))
+                .as("calls that calls.py does not make")
+                .isEmpty();
     }
 }

@@ -227,9 +227,6 @@ final class FileView {
             Entry each = entries.get(position);
             int size = (Dirent64.D_NAME + each.bytes.length + 1 + 7) & ~7;
             if (size > out.remaining()) {
-                if (out.position() == 0) {
-                    return EINVAL;
-                }
                 break;
             }
             position++;
@@ -241,7 +238,10 @@ final class FileView {
         if (moved < 0) {
             return Errno.ofRaw(moved);
         }
-        if (position == entries.size() && out.position() == 0) {
+        if (out.position() == 0) {
+            if (position < entries.size()) {
+                return EINVAL;
+            }
             listings.remove(key);
         }
         process.memory.put(to, out.array(), 0, out.position());
