@@ -5,20 +5,67 @@ import dev.ordeal.virtual.kernel.abi.SystemCall;
 import dev.ordeal.virtual.kernel.host.Launcher;
 import dev.ordeal.virtual.kernel.process.Batch;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
+import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.Program;
+import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.World;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /// A program that runs as it is on a simulated machine, with all processes that it starts. Its system calls go by the [SystemCallTable], and
 /// one thread of all programs runs at a time, until its next call.
 public final class LinuxProgram extends Program {
+    /// What is to be started.
+    ///
+    /// @param directory where it starts, as the program sees it
+    public record Start(
+            List<String> command,
+            Map<String, String> environment,
+            Path directory,
+            Folders folders,
+            Equipment equipment) {}
+
+    /// What the program finds on its machine. The rest of the real file system is there, too, and read-only.
+    ///
+    /// @param own where it may write
+    /// @param view where the program finds that directory: the same path in each run
+    /// @param machine a directory for what its machine keeps beside that, such as `/tmp`
+    /// @param visible what it needs of directories that the machine has its own of, such as its program below `/tmp`
+    /// @param neighbours the directories of other nodes, by where it finds them; it can only read them
+    public record Folders(
+            Path own,
+            Path view,
+            Path machine,
+            List<Path> visible,
+            SortedMap<Path, Path> neighbours) {}
+
+    /// Who takes what a program prints, line by line.
+    public record Printed(Consumer<String> output, Consumer<String> errors) {}
+
     private static final String FILTER = SeccompFilter.ofTable();
 
     private final Dispatcher dispatcher = new Dispatcher(this);
 
     private LinuxProgram(World world, String name, Start start, Printed printed)
             throws IOException {
-        super(world, name, start, printed, FILTER);
+        super(world, name, launch(start), printed.output, printed.errors);
+    }
+
+    private static Launch launch(Start start) {
+        Folders folders = start.folders;
+        Paths paths =
+                new Paths(
+                        folders.own,
+                        folders.view,
+                        folders.machine,
+                        folders.visible,
+                        folders.neighbours);
+        return new Launch(
+                start.command, start.environment, start.directory, paths, start.equipment, FILTER);
     }
 
     /// To be called once before simulations begin.

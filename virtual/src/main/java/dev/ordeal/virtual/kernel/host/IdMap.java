@@ -9,6 +9,8 @@ public record IdMap(List<Range> ranges) {
 
     private record Range(long inside, long outside, long count) {}
 
+    /// Reads the map of a process.
+    ///
     /// @param which `uid` or `gid`
     public static IdMap of(int process, String which) {
         List<Range> ranges = new ArrayList<>();

@@ -6,6 +6,8 @@ import java.util.List;
 
 /// What a process has in its memory, as `/proc/PID/maps` says it.
 public final class MemoryMap {
+    /// One mapping.
+    ///
     /// @param file its name, with the device and the number of the inode, which also tell deleted and nameless ones apart
     public record Region(long from, long to, String rights, long offset, String file, String name) {
         public boolean isCode() {

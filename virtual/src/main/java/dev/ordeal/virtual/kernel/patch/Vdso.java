@@ -85,7 +85,7 @@ public record Vdso(AddressSpace space, long code) {
         Registers.set(space.hostPid, Registers.NEXT_INSTRUCTION, code + FIRST);
     }
 
-    /// @param shared where the program has the shared memory
+    /// Tells the functions where the program has the shared memory
     public void leadTo(long shared) {
         write(SHARED, shared);
     }

@@ -89,7 +89,7 @@ public final class Batch {
         FdTable descriptors = process.fds;
         if (closingsSeen != descriptors.closings) {
             closingsSeen = descriptors.closings;
-            connections.removeIf(each -> descriptors.get(each.fd) != each.socket);
+            connections.removeIf(each -> !each.socket.equals(descriptors.get(each.fd)));
             poll = descriptors.get(pollDescriptor) == poll ? poll : null;
         }
     }
@@ -102,7 +102,7 @@ public final class Batch {
             pollDescriptor = fd;
         } else if ((thread.call == SystemCall.READ || thread.call == SystemCall.WRITE)
                 && process.fds.get(fd) instanceof Batchable socket) {
-            connections.removeIf(each -> each.socket == socket);
+            connections.removeIf(each -> each.socket.equals(socket));
             if (connections.size() == MOST_OFFERS) {
                 connections.removeFirst();
             }

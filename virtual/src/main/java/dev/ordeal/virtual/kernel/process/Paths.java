@@ -61,12 +61,17 @@ public final class Paths {
     private final List<Path> visible;
     private final SortedMap<Path, Path> neighbours;
 
-    Paths(Program.Folders folders) {
-        directory = folders.own();
-        view = folders.view();
-        machine = folders.machine();
-        visible = folders.visible();
-        neighbours = folders.neighbours();
+    public Paths(
+            Path directory,
+            Path view,
+            Path machine,
+            List<Path> visible,
+            SortedMap<Path, Path> neighbours) {
+        this.directory = directory;
+        this.view = view;
+        this.machine = machine;
+        this.visible = visible;
+        this.neighbours = neighbours;
     }
 
     /// The directories that the machine shows, as the launcher takes them.

@@ -31,45 +31,27 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// A program with all processes that it starts, as the handlers of its system calls see it.
 @SuppressWarnings("this-escape") // Its parts only keep the reference.
 public abstract class Program extends Node {
-    /// What is to be started.
-    ///
-    /// @param directory where it starts, as the program sees it
-    public record Start(
+
+    /// What the launcher is to start, and on which machine.
+    public record Launch(
             List<String> command,
             Map<String, String> environment,
             Path directory,
-            Folders folders,
-            Equipment equipment) {}
-
-    /// What the program finds on its machine. The rest of the real file system is there, too, and read-only.
-    ///
-    /// @param own where it may write
-    /// @param view where the program finds that directory: the same path in each run
-    /// @param machine a directory for what its machine keeps beside that, such as `/tmp`
-    /// @param visible what it needs of directories that the machine has its own of, such as its program below `/tmp`
-    /// @param neighbours the directories of other nodes, by where it finds them; it can only read them
-    public record Folders(
-            Path own,
-            Path view,
-            Path machine,
-            List<Path> visible,
-            SortedMap<Path, Path> neighbours) {}
-
-    /// Who takes what a program prints, line by line.
-    public record Printed(Consumer<String> output, Consumer<String> errors) {}
+            Paths paths,
+            Equipment equipment,
+            String seccompFilter) {}
 
     /// What each machine has.
     public static final long MEMORY_BYTES = 4L << 30;
 
     private final World world;
-    private final Printed printed;
+    private final Consumer<String> stderr;
     private final Set<String> logged = new HashSet<>();
     private final Stdin input = new Stdin();
     private final Console output;
@@ -90,23 +72,25 @@ public abstract class Program extends Node {
     private boolean over;
 
     /// Starts the launcher, and waits for its first call.
-    ///
-    /// @param seccompFilter as the launcher takes it
-    protected Program(World world, String name, Start start, Printed printed, String seccompFilter)
+    protected Program(
+            World world,
+            String name,
+            Launch launch,
+            Consumer<String> stdout,
+            Consumer<String> stderr)
             throws IOException {
         super(world.net.host(name), world.newRandom());
         this.world = world;
-        this.printed = printed;
-        output = new Console(printed.output);
-        errors = new Console(printed.errors);
-        equipment = start.equipment;
+        this.stderr = stderr;
+        output = new Console(stdout);
+        errors = new Console(stderr);
+        equipment = launch.equipment;
         signals = new Signals(this);
-        paths = new Paths(start.folders);
+        paths = launch.paths;
         machine = MachineState.of(host);
         locks = FileLocks.of(world.net);
         disk.keepInMemory(paths.inMemory());
-        launched =
-                Launcher.start(arguments(start, seccompFilter), new TreeMap<>(start.environment));
+        launched = Launcher.start(arguments(launch), new TreeMap<>(launch.environment));
         notifier = SeccompNotifier.of(launched);
         handover = new Handover(this, notifier);
         lifecycle = new ProcessLifecycle(this, notifier, handover, futexes);
@@ -129,7 +113,7 @@ public abstract class Program extends Node {
     /// Whether a call takes a turn and virtual time. The others are answered at once.
     protected abstract boolean isStep(SystemCall call);
 
-    private List<String> arguments(Start start, String seccompFilter) {
+    private List<String> arguments(Launch launch) {
         byte[] address = host.address.getAddress();
         long number = 0;
         for (byte each : address) {
@@ -144,10 +128,10 @@ public abstract class Program extends Node {
                                 Long.toString(number),
                                 "-p",
                                 Integer.toString(100 + random.nextInt(30_000))));
-        arguments.addAll(List.of("-f", seccompFilter));
+        arguments.addAll(List.of("-f", launch.seccompFilter));
         arguments.addAll(paths.binds());
-        arguments.addAll(List.of("-d", start.directory.toString(), "--"));
-        arguments.addAll(start.command);
+        arguments.addAll(List.of("-d", launch.directory.toString(), "--"));
+        arguments.addAll(launch.command);
         return arguments;
     }
 
@@ -236,7 +220,7 @@ public abstract class Program extends Node {
     /// Says something about the program in its log, once.
     void log(String line) {
         if (logged.add(line)) {
-            printed.errors.accept("ordeal: " + line);
+            stderr.accept("ordeal: " + line);
         }
     }
 
