@@ -82,7 +82,7 @@ final class AsRealIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"children.py", "file_locks.py", "waits.py"})
+    @ValueSource(strings = {"children.py", "file_locks.py", "waits.py", "mutexes.py"})
     void processesWaitForEachOther(String name) throws IOException, InterruptedException {
         pythonPrograms(name);
     }

@@ -140,6 +140,9 @@ public enum Errno implements Result {
     /// Programs never see it: the kernel calls the signal handler, and restarts the call if the handler has `SA_RESTART`.
     ERESTARTSYS(512),
 
+    /// The same, but the call is always restarted.
+    ERESTARTNOINTR(513),
+
     /// The same, but the call is restarted only if no handler ran. Otherwise it fails with `EINTR`.
     ERESTARTNOHAND(514);
 

@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel.files;
 
 import static dev.ordeal.virtual.kernel.abi.Errno.EBADF;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTNOHAND;
 import static dev.ordeal.virtual.kernel.abi.Poll.EPOLL_CLOEXEC;
 import static dev.ordeal.virtual.kernel.abi.Poll.FD_SETSIZE;
 import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
@@ -117,7 +118,7 @@ public final class PollCalls {
         if (time != LinuxThread.NEVER) {
             thread.setDeadline(program.nanos() + time);
         }
-        thread.honorsSaRestart = false;
+        thread.onSignal = ERESTARTNOHAND;
         watched.forEach(each -> each.addWaiter(thread.waker));
         return BLOCKED;
     }

@@ -4,8 +4,10 @@ import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
 import static dev.ordeal.virtual.kernel.abi.Errno.EAGAIN;
 import static dev.ordeal.virtual.kernel.abi.Errno.EDEADLK;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Errno.ENOSYS;
 import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
+import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTNOINTR;
 import static dev.ordeal.virtual.kernel.abi.Errno.ETIMEDOUT;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_BITSET_MATCH_ANY;
 import static dev.ordeal.virtual.kernel.abi.Futex.FUTEX_CLOCK_REALTIME;
@@ -39,14 +41,17 @@ import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
 import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /// Waiting at an address in memory until another thread wakes whoever waits there. The locks of all languages are made of it.
 public final class Futexes {
+
+    /// The bitset of who waits for a lock with priority inheritance. No wake matches it: the waiter would take itself for the owner.
+    private static final int PI = 0;
 
     /// The same place in the memory of all processes that share it.
     private record Place(String space, long address) {}
@@ -81,12 +86,25 @@ public final class Futexes {
         }
 
         boolean isGone() {
-            return thread().callsMade() != call || thread().isOver();
+            return thread().callsMade() != call || !thread().hasCalled() || thread().isOver();
         }
 
+        /// A robust lock may also be free: its owner has ended between the unlock and the wake.
         boolean isAtAbandonedLock() {
-            int abandoned = FUTEX_WAITERS | FUTEX_OWNER_DIED;
-            return !isGone() && (expected & abandoned) == FUTEX_WAITERS && word.get() == abandoned;
+            if (bits != PI && (word.isPrivate || (expected & FUTEX_WAITERS) == 0)) {
+                return false;
+            }
+            try {
+                int owner = word.get() & FUTEX_TID_MASK;
+                return bits == PI ? !isAlive(owner) : owner == 0;
+            } catch (Memory.Gone | Memory.BadAddress e) {
+                return false;
+            }
+        }
+
+        private boolean isAlive(int tid) {
+            return thread().process.program.processes().alive().stream()
+                    .anyMatch(process -> process.thread(tid) != null);
         }
     }
 
@@ -116,7 +134,7 @@ public final class Futexes {
             case FUTEX_LOCK_PI2 -> lockPi(word, absolute(thread, clock, timeout));
             case FUTEX_TRYLOCK_PI -> tryLockPi(word);
             case FUTEX_UNLOCK_PI -> unlockPi(word);
-            default -> ENOSYS;
+            default -> thread.refuse("operation " + (op & FUTEX_CMD_MASK), ENOSYS);
         };
     }
 
@@ -144,6 +162,9 @@ public final class Futexes {
     }
 
     private Result wait(Word word, int expected, int bits, long deadline) {
+        if (bits == 0) {
+            return EINVAL;
+        }
         return word.get() == expected ? enqueue(word, expected, bits, deadline) : EAGAIN;
     }
 
@@ -171,26 +192,29 @@ public final class Futexes {
             return result;
         }
         word.set(word.get() | FUTEX_WAITERS);
-        return enqueue(word, 0, FUTEX_BITSET_MATCH_ANY, deadline);
+        word.thread.onSignal = ERESTARTNOINTR;
+        return enqueue(word, 0, PI, deadline);
     }
 
-    /// Gives a lock to whoever has waited longest.
     private Result unlockPi(Word word) {
         if ((word.get() & FUTEX_TID_MASK) != word.thread.tid()) {
             return EPERM;
         }
-        ArrayDeque<Waiter> queue = waiting.get(word.place());
-        Waiter next = null;
-        while (queue != null && next == null && !queue.isEmpty()) {
-            next = queue.remove();
-            next = next.isGone() ? null : next;
-        }
-        int waiters = queue == null || queue.isEmpty() ? 0 : FUTEX_WAITERS;
-        word.set(next == null ? 0 : next.thread().tid() | waiters);
-        if (next != null) {
-            next.thread().wakeForGood();
+        ArrayDeque<Waiter> queue = waiting.getOrDefault(word.place(), new ArrayDeque<>());
+        queue.removeIf(Waiter::isGone);
+        if (queue.isEmpty()) {
+            word.set(0);
+        } else {
+            handOver(queue, 0);
         }
         return OK;
+    }
+
+    /// Gives a lock to whoever has waited longest.
+    private static void handOver(ArrayDeque<Waiter> queue, int flags) {
+        Waiter next = queue.remove();
+        next.word.set(next.thread().tid() | flags | (queue.isEmpty() ? 0 : FUTEX_WAITERS));
+        next.thread().wakeForGood();
     }
 
     private int wake(Place place, int most, int bits) {
@@ -229,24 +253,22 @@ public final class Futexes {
                         FUTEX_BITSET_MATCH_ANY);
     }
 
-    /// After a thread has ended: the kernel has marked the robust locks that it had.
+    /// After a thread or a process has ended. The kernel has marked its robust locks, and knows nothing of who waits for them.
     void wakeAtAbandonedLocks() {
         for (ArrayDeque<Waiter> queue : waiting.values()) {
-            for (Waiter each : List.copyOf(queue)) {
-                if (each.isAtAbandonedLock()) {
-                    queue.remove(each);
-                    each.thread().wakeForGood();
-                }
+            queue.removeIf(Waiter::isGone);
+            Waiter first = queue.peek();
+            if (first == null || !first.isAtAbandonedLock()) {
+                continue;
+            }
+            if (first.bits == PI) {
+                handOver(queue, FUTEX_OWNER_DIED);
+            } else {
+                queue.forEach(waiter -> waiter.thread().wakeForGood());
+                queue.clear();
             }
         }
-    }
-
-    /// After a process has ended: it may have held locks in memory that others share. Whoever wakes looks again.
-    void wakeEverybody() {
-        for (ArrayDeque<Waiter> queue : List.copyOf(waiting.values())) {
-            queue.forEach(each -> each.thread().wakeForGood());
-        }
-        waiting.clear();
+        waiting.values().removeIf(ArrayDeque::isEmpty);
     }
 
     private Result requeue(Word word, int most, Word second, int mostAtSecond) {

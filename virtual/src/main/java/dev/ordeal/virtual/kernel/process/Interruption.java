@@ -36,8 +36,8 @@ final class Interruption {
                 thread.holdAfterAnswer(() -> {});
             }
             // A handler cannot have a call restarted whose timeout would begin again.
-            boolean restarts = thread.honorsSaRestart && !thread.hasDeadline();
-            return thread.transferredOr(restarts ? ERESTARTSYS : ERESTARTNOHAND);
+            boolean isTimed = thread.onSignal == ERESTARTSYS && thread.hasDeadline();
+            return thread.transferredOr(isTimed ? ERESTARTNOHAND : thread.onSignal);
         }
         if (mask == null || (state.pending() & state.blocked() & ~masked) == 0) {
             return BLOCKED;

@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel.process;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTSYS;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
 import dev.ordeal.virtual.kernel.abi.Errno;
@@ -54,8 +55,8 @@ public final class LinuxThread extends Strand {
     /// The bytes that its call has written or read so far, while it waits to go on with the rest.
     public int transferred;
 
-    /// Whether a signal handler with `SA_RESTART` restarts its call; see signal(7).
-    public boolean honorsSaRestart;
+    /// How a signal ends its wait; see signal(7).
+    public Errno onSignal = ERESTARTSYS;
 
     /// The address of the signals that it blocks during this call; 0 if there is none.
     public long sigmask;
@@ -163,7 +164,7 @@ public final class LinuxThread extends Strand {
         call = SystemCall.of(callNumber);
         returnsTo = made.returnsTo();
         resumption = null;
-        honorsSaRestart = true;
+        onSignal = ERESTARTSYS;
         sigmask = 0;
         timeLeft = null;
         callsMade++;

@@ -209,7 +209,7 @@ final class ProcessLifecycle {
             program.finish();
             return;
         }
-        futexes.wakeEverybody();
+        futexes.wakeAtAbandonedLocks();
         notifyParent(process);
         resumeVforkParent(vforkParent);
         for (LinuxProcess each : orphans) {

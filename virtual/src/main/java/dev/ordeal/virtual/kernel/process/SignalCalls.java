@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel.process;
 
 import static dev.ordeal.virtual.kernel.abi.Errno.EAGAIN;
 import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
+import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTNOHAND;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
@@ -22,7 +23,7 @@ public final class SignalCalls {
     }
 
     public Result pause(LinuxThread thread) {
-        thread.honorsSaRestart = false;
+        thread.onSignal = ERESTARTNOHAND;
         return BLOCKED;
     }
 
