@@ -39,7 +39,7 @@ final class SystemCallTable {
             case ACCESS -> notIntercepted();
             case ACCT -> refused(ENOSYS);
             case ADD_KEY -> refused(ENOSYS);
-            case ADJTIMEX -> refusedQuietly(EPERM);
+            case ADJTIMEX -> simulated(ClockCalls.class).note("only reads");
             case ALARM -> simulated(TimerCalls.class);
             case ARCH_PRCTL -> notIntercepted();
             case BIND -> simulated(SocketCalls.class);
@@ -52,7 +52,7 @@ final class SystemCallTable {
             case CHMOD -> passed();
             case CHOWN -> passed();
             case CHROOT -> passed();
-            case CLOCK_ADJTIME -> refused(ENOSYS);
+            case CLOCK_ADJTIME -> simulated(ClockCalls.class).note("only reads");
             case CLOCK_GETRES -> simulated(ClockCalls.class);
             case CLOCK_GETTIME -> simulated(ClockCalls.class);
             case CLOCK_NANOSLEEP -> simulated(ClockCalls.class).note("sleeps at least 1 ms");
@@ -93,7 +93,8 @@ final class SystemCallTable {
             case FCHDIR -> notIntercepted();
             case FCHMOD -> passed();
             case FCHMODAT -> passed();
-            case FCHMODAT2 -> refused(ENOSYS);
+            case FCHMODAT2 ->
+                    refusedQuietly(ENOSYS).note("Linux 5.19 lacks it; C libraries fall back");
             case FCHOWN -> passed();
             case FCHOWNAT -> passed();
             case FCNTL -> simulated(FdCalls.class);
@@ -233,8 +234,8 @@ final class SystemCallTable {
             case MSEAL -> refused(ENOSYS);
             case MSGCTL -> refused(ENOSYS);
             case MSGGET -> refused(ENOSYS);
-            case MSGRCV -> refused(ENOSYS);
-            case MSGSND -> refused(ENOSYS);
+            case MSGRCV -> refused(ENOSYS).note("it would wait in the real kernel");
+            case MSGSND -> refused(ENOSYS).note("it would wait in the real kernel");
             case MSYNC -> simulated(SyncCalls.class, Cost.DISK);
             case MUNLOCK -> notIntercepted();
             case MUNLOCKALL -> passed();
@@ -269,7 +270,7 @@ final class SystemCallTable {
                             .note("intercepted only with `PROT_WRITE`");
             case POLL -> simulated(PollCalls.class);
             case PPOLL -> simulated(PollCalls.class);
-            case PRCTL -> passed();
+            case PRCTL -> simulated(ProcessCalls.class).note("`PR_SET_DUMPABLE` is only pretended");
             case PREAD64 -> notIntercepted();
             case PREADV -> simulated(IoCalls.class);
             case PREADV2 -> simulated(IoCalls.class);
@@ -328,8 +329,8 @@ final class SystemCallTable {
             case SELECT -> simulated(PollCalls.class).note("`exceptfds` is always empty");
             case SEMCTL -> passed();
             case SEMGET -> passed();
-            case SEMOP -> refused(ENOSYS);
-            case SEMTIMEDOP -> refused(ENOSYS);
+            case SEMOP -> refused(ENOSYS).note("it would wait in the real kernel");
+            case SEMTIMEDOP -> refused(ENOSYS).note("it would wait in the real kernel");
             case SENDFILE -> simulated(CopyCalls.class);
             case SENDMMSG -> simulated(MessageCalls.class);
             case SENDMSG -> simulated(MessageCalls.class).note("no `MSG_OOB` or `MSG_FASTOPEN`");
@@ -419,7 +420,7 @@ final class SystemCallTable {
             case UTIMES -> simulated(UtimeCalls.class, Cost.DISK);
             case VFORK -> simulated(ProcessCalls.class);
             case VHANGUP -> refused(ENOSYS);
-            case VMSPLICE -> refused(ENOSYS);
+            case VMSPLICE -> simulated(IoCalls.class).note("copies the bytes");
             case WAIT4 -> simulated(ProcessCalls.class);
             case WAITID -> simulated(ProcessCalls.class).note("no `P_PIDFD`");
             case WRITE -> simulated(IoCalls.class);

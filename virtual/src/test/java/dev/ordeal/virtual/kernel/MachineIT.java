@@ -323,4 +323,26 @@ final class MachineIT {
             return machines.printed;
         }
     }
+
+    /// The real file system may be tmpfs, which answers otherwise.
+    @Test
+    void itsDiskAnswersAsExt4() throws IOException, InterruptedException {
+        String script =
+                """
+                exec 2>&1
+                for size in 512 100; do
+                  python3 -S -c "import mmap, os; print(os.write(os.open('a', os.O_CREAT | os.O_RDWR | os.O_DIRECT), mmap.mmap(-1, $size)))" 2>&1 | tail -1
+                done
+                printf abc > b; fallocate --zero-range -o 1 -l 3 b; od -An -tx1 b
+                for size in 1T 32T; do fallocate -l $size b 2>&1 | sed 's/.*: //'; done
+                """;
+
+        assertThat(run(script, 1))
+                .containsExactly(
+                        "512",
+                        "OSError: [Errno 22] Invalid argument",
+                        " 61 00 00 00",
+                        "No space left on device",
+                        "File too large");
+    }
 }

@@ -2,6 +2,8 @@ package dev.ordeal.virtual.kernel.abi;
 
 /// Clocks and timers; see clock_gettime(2).
 public final class Clock {
+    public static final int ADJ_OFFSET_SS_READ = 0xa001;
+
     public static final int CLOCK_REALTIME = 0;
     public static final int CLOCK_MONOTONIC = 1;
     public static final int CLOCK_PROCESS_CPUTIME_ID = 2;
@@ -13,6 +15,8 @@ public final class Clock {
     public static final int ITIMER_REAL = 0;
 
     public static final int TIMER_ABSTIME = 1;
+
+    public static final int TIME_OK = 0;
 
     private Clock() {}
 }

@@ -92,6 +92,7 @@ public final class Structs {
 
     /// `struct timespec`
     public static final class Timespec {
+        public static final int TV_SEC = 0;
         public static final int TV_NSEC = 8;
         public static final int SIZE = 16;
 
@@ -126,6 +127,16 @@ public final class Structs {
         public static final int MODTIME = 8;
 
         private Utimbuf() {}
+    }
+
+    /// `struct timex`
+    public static final class Timex {
+        public static final int MODES = 0;
+        public static final int TIME = 72;
+        public static final int TICK = 88;
+        public static final int SIZE = 208;
+
+        private Timex() {}
     }
 
     /// `struct rusage`

@@ -12,6 +12,9 @@ import java.util.List;
 
 /// A number that wakes whoever reads it (`eventfd`).
 public final class EventFd extends FileDescription {
+    /// The greatest count, without a sign.
+    private static final long MOST = -2;
+
     private final boolean isSemaphore;
     private long count;
 
@@ -23,7 +26,7 @@ public final class EventFd extends FileDescription {
 
     @Override
     public int ready() {
-        return (count != 0 ? POLLIN : 0) | POLLOUT;
+        return (count != 0 ? POLLIN : 0) | (count != MOST ? POLLOUT : 0);
     }
 
     @Override
@@ -46,8 +49,19 @@ public final class EventFd extends FileDescription {
         if (Memory.size(from) < 8) {
             return EINVAL;
         }
-        count += memory.i64(from.getFirst().address());
-        wakeWaiters();
+        long value = memory.i64(from.getFirst().address());
+        if (Long.compareUnsigned(value, MOST) > 0) {
+            return EINVAL;
+        }
+        if (Long.compareUnsigned(value, MOST - count) > 0) {
+            return BLOCKED;
+        }
+        add(value);
         return Result.of(8);
+    }
+
+    public void add(long value) {
+        count += value;
+        wakeWaiters();
     }
 }

@@ -1,8 +1,9 @@
 package dev.ordeal.virtual.kernel.files;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
-import static dev.ordeal.virtual.kernel.abi.Fcntl.F_GETFL;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_APPEND;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_DIRECT;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_DSYNC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.RWF_APPEND;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.RWF_DSYNC;
@@ -68,7 +69,7 @@ public final class DiskAccess {
                             ? program.paths.onDisk(name)
                             : view.laterName(HostFiles.inode(copy));
             if (path != null) {
-                file = opened(path, Linux.call(SystemCall.FCNTL, copy, F_GETFL, 0));
+                file = opened(path, Linux.statusFlags(copy));
             }
             Linux.close(copy);
         }
@@ -81,7 +82,8 @@ public final class DiskAccess {
                 HostFiles.inode(path),
                 program.disk.opened(path),
                 (flags & O_APPEND) != 0,
-                (flags & O_DSYNC) != 0);
+                (flags & O_DSYNC) != 0,
+                (flags & O_DIRECT) != 0);
     }
 
     /// Tells the disk that the kernel is about to write to a file.
@@ -94,22 +96,40 @@ public final class DiskAccess {
         if (file == null) {
             return BY_KERNEL;
         }
-        boolean syncs = file.syncs() || (flags & (RWF_DSYNC | RWF_SYNC)) != 0;
-        if (syncs || file.disk().isWatched() || program.disk.isSick()) {
-            if (mustWait(thread, program.disk.extraNanos() + (syncs ? program.syncNanos() : 0))) {
-                return BLOCKED;
-            }
-            boolean appends = file.appends() || (flags & RWF_APPEND) != 0;
-            long from = at >= 0 && !appends ? at : position(thread.process, fd, appends);
-            ErrorCode error = program.disk.writeError(file.disk(), from + size);
-            if (error != null) {
-                return Errno.of(error);
-            }
-            if (syncs) {
-                program.disk.beforeSyncedWrite(file.disk(), from, from + size);
-            } else {
-                program.disk.beforeWrite(file.disk(), from, from + size);
-            }
+        boolean syncs = syncs(file, flags);
+        if (!syncs && !file.isDirect() && !file.disk().isWatched() && !program.disk.isSick()) {
+            view.touch(file.inode(), program.time(CLOCK_REALTIME));
+            return BY_KERNEL;
+        }
+        if (mustWait(thread, program.disk.extraNanos() + (syncs ? program.syncNanos() : 0))) {
+            return BLOCKED;
+        }
+        boolean appends = appends(file, flags);
+        long from = at >= 0 && !appends ? at : position(thread.process, fd, appends);
+        return recordWrite(file, from, size, syncs);
+    }
+
+    static boolean syncs(OpenFile file, int flags) {
+        return file.syncs() || (flags & (RWF_DSYNC | RWF_SYNC)) != 0;
+    }
+
+    static boolean appends(OpenFile file, int flags) {
+        return file.appends() || (flags & RWF_APPEND) != 0;
+    }
+
+    /// The part of [#beforeWrite] that comes after the waiting.
+    Result recordWrite(OpenFile file, long from, long size, boolean syncs) {
+        if (!file.isAligned(from, size)) {
+            return EINVAL;
+        }
+        ErrorCode error = program.disk.writeError(file.disk(), from + size);
+        if (error != null) {
+            return Errno.of(error);
+        }
+        if (syncs) {
+            program.disk.beforeSyncedWrite(file.disk(), from, from + size);
+        } else {
+            program.disk.beforeWrite(file.disk(), from, from + size);
         }
         view.touch(file.inode(), program.time(CLOCK_REALTIME));
         return BY_KERNEL;

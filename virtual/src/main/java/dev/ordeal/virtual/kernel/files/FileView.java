@@ -59,7 +59,7 @@ final class FileView {
 
     private final Map<Inode, Times> times = new HashMap<>();
     private final Map<Inode, Integer> numbers = new HashMap<>();
-    private final Map<Integer, List<Entry>> listings = new HashMap<>();
+    private final Map<Long, List<Entry>> listings = new HashMap<>();
     private final Map<Inode, Path> laterNames = new HashMap<>();
     private int nextNumber = FIRST_NUMBER;
 
@@ -215,7 +215,7 @@ final class FileView {
     /// @param directory a copy of it, which shares the position
     Result getdents(LinuxProcess process, int fd, int directory, long to, int room) {
         int position = (int) Linux.call(SystemCall.LSEEK, directory, 0, SEEK_CUR);
-        int key = process.hostPid * 4096 + fd;
+        long key = (long) process.hostPid << Integer.SIZE | fd;
         List<Entry> entries = listings.get(key);
         if (position == 0 || entries == null) {
             entries = read(directory);

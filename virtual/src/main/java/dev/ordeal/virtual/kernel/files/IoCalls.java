@@ -1,10 +1,15 @@
 package dev.ordeal.virtual.kernel.files;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.EBADF;
 import static dev.ordeal.virtual.kernel.abi.Errno.ESPIPE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.SPLICE_F_NONBLOCK;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.fd.FileDescription;
+import dev.ordeal.virtual.kernel.fd.PipeEnd;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Memory.Iovec;
 import dev.ordeal.virtual.kernel.process.BlockingIo;
@@ -70,6 +75,20 @@ public final class IoCalls {
             long offsetHigh,
             int flags) {
         return writeFile(thread, fd, thread.memory().iovecs(iov, iovcnt), offset, flags);
+    }
+
+    public Result vmsplice(LinuxThread thread, int fd, long iov, int nrSegs, int flags) {
+        if (!(thread.process.fds.get(fd) instanceof PipeEnd pipe)) {
+            return EBADF;
+        }
+        List<Iovec> iovecs = thread.memory().iovecs(iov, nrSegs);
+        Result result =
+                pipe.accessMode() == O_RDONLY
+                        ? pipe.read(thread.memory(), iovecs)
+                        : pipe.write(thread.memory(), BlockingIo.part(iovecs));
+        return result == BLOCKED
+                ? BlockingIo.awaitWritable(thread, pipe, (flags & SPLICE_F_NONBLOCK) != 0)
+                : result;
     }
 
     private Result writeAtPosition(LinuxThread thread, int fd, List<Iovec> from) {

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class StatCalls {
     private static final long BLOCK_BYTES = 4096;
     private static final long BLOCKS = 64L << 18;
+    static final long FREE_BYTES = BLOCKS * BLOCK_BYTES / 2;
 
     /// Writes a `struct stat` or `struct statx` about a descriptor of the supervisor.
     private interface Reply {
@@ -151,7 +152,7 @@ public final class StatCalls {
         if (!path.startsWith("/") || Paths.isKernels(path)) {
             return BY_KERNEL;
         }
-        long free = program.disk.isFull() ? 0 : BLOCKS / 2;
+        long free = program.disk.isFull() ? 0 : FREE_BYTES / BLOCK_BYTES;
         ByteBuffer statfs = ByteBuffer.allocate(Statfs.SIZE).order(ByteOrder.LITTLE_ENDIAN);
         statfs.putLong(Statfs.F_TYPE, EXT4_SUPER_MAGIC).putLong(Statfs.F_FSID, 1);
         statfs.putLong(Statfs.F_BSIZE, BLOCK_BYTES).putLong(Statfs.F_FRSIZE, BLOCK_BYTES);

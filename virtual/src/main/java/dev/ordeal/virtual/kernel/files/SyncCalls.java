@@ -3,12 +3,17 @@ package dev.ordeal.virtual.kernel.files;
 import static dev.ordeal.virtual.kernel.abi.Errno.EBADF;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Errno.EIO;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOMEM;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_PATH;
 import static dev.ordeal.virtual.kernel.abi.Mman.MS_SYNC;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
 import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.fd.Console;
+import dev.ordeal.virtual.kernel.fd.FileDescription;
 import dev.ordeal.virtual.kernel.fd.OpenFile;
+import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
 import dev.ordeal.virtual.kernel.host.SharedMemory;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
@@ -29,7 +34,22 @@ public final class SyncCalls {
     }
 
     public Result fsync(LinuxThread thread, int fd) {
+        // A log is often a file, so the standard streams can be synced.
+        FileDescription description = thread.process.fds.get(fd);
+        if (description != null && !(description instanceof Console)) {
+            return EINVAL;
+        }
+        if (!thread.hasWaited() && !isOpen(thread.process, fd)) {
+            return EBADF;
+        }
         return afterWaiting(thread, () -> syncFile(thread.process, fd));
+    }
+
+    private static boolean isOpen(LinuxProcess process, int fd) {
+        int real = Linux.pidfdGetfd(process.pidfd, fd);
+        int flags = Linux.statusFlags(real);
+        Linux.close(real);
+        return flags >= 0 && (flags & O_PATH) == 0;
     }
 
     public Result fdatasync(LinuxThread thread, int fd) {
@@ -41,7 +61,7 @@ public final class SyncCalls {
     }
 
     public Result syncfs(LinuxThread thread, int fd) {
-        return sync(thread);
+        return isOpen(thread.process, fd) ? sync(thread) : EBADF;
     }
 
     public Result msync(LinuxThread thread, long addr, long length, int flags) {
@@ -52,7 +72,7 @@ public final class SyncCalls {
 
     /// It promises nothing about a power failure.
     public Result sync_file_range(LinuxThread thread, int fd) {
-        return OK;
+        return isOpen(thread.process, fd) ? OK : EBADF;
     }
 
     private Result afterWaiting(LinuxThread thread, Supplier<Result> sync) {
@@ -90,11 +110,16 @@ public final class SyncCalls {
         if (from % SharedMemory.PAGE != 0) {
             return EINVAL;
         }
-        for (MemoryMap.Region each : access.sharedFiles(process)) {
-            if (each.overlaps(from, to)) {
-                program.disk.msync(access.file(each), each.inFile(from), each.inFile(to));
+        long mapped = 0;
+        for (MemoryMap.Region region : MemoryMap.of(process.hostPid)) {
+            if (!region.overlaps(from, to)) {
+                continue;
+            }
+            mapped += region.inFile(to) - region.inFile(from);
+            if (region.isShared() && program.paths.isOnDisk(region.path())) {
+                program.disk.msync(access.file(region), region.inFile(from), region.inFile(to));
             }
         }
-        return OK;
+        return mapped < to - from ? ENOMEM : OK;
     }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.kernel.host;
 
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.F_GETFL;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.MFD_CLOEXEC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_DIRECTORY;
@@ -308,6 +309,11 @@ public final class Linux {
     /// A descriptor that tells of changed files, and never waits.
     public static int inotifyInit() {
         return (int) call(SystemCall.INOTIFY_INIT1, O_NONBLOCK | O_CLOEXEC, 0, 0);
+    }
+
+    /// The flags with which a descriptor was opened, or an error.
+    public static int statusFlags(int descriptor) {
+        return (int) call(SystemCall.FCNTL, descriptor, F_GETFL, 0);
     }
 
     /// How many bytes can be read from a descriptor.

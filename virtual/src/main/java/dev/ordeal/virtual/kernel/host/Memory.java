@@ -4,6 +4,7 @@ import static dev.ordeal.virtual.kernel.abi.Errno.ESRCH;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.IOV_MAX;
 
 import dev.ordeal.virtual.kernel.abi.Structs.Rusage;
+import dev.ordeal.virtual.kernel.abi.Structs.Timespec;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -21,6 +22,13 @@ public record Memory(int process) {
     public static final class BadAddress extends RuntimeException {
         BadAddress(long address) {
             super("no memory at " + Long.toHexString(address), null, false, false);
+        }
+    }
+
+    /// The program gave a `struct timespec` that is out of range: the call fails with `EINVAL`.
+    public static final class BadTime extends RuntimeException {
+        BadTime() {
+            super(null, null, false, false);
         }
     }
 
@@ -112,7 +120,12 @@ public record Memory(int process) {
 
     /// Seconds and nanoseconds, in nanoseconds.
     public long nanos(long address) {
-        return time(address, 1);
+        long nanos = time(address, 1);
+        long nsec = BUFFER.getLong(Timespec.TV_NSEC);
+        if (BUFFER.getLong(Timespec.TV_SEC) < 0 || nsec < 0 || nsec >= 1_000_000_000L) {
+            throw new BadTime();
+        }
+        return nanos;
     }
 
     /// Seconds and microseconds, in nanoseconds.

@@ -67,6 +67,7 @@ public final class LinuxProcess {
     public long childrensNanos;
 
     boolean over;
+    boolean isDumpable = true;
     public @Nullable IntervalTimer alarm;
 
     /// Covers where it shares memory with files of the disk; null if that has to be looked up.
@@ -206,6 +207,7 @@ public final class LinuxProcess {
         timers.clear();
         space = newSpace;
         retired = null;
+        isDumpable = true;
         batch = null;
         sysmon = new GoSysmon(this);
         addressSpace.close();

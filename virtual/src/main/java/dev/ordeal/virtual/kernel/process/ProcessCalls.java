@@ -3,6 +3,8 @@ package dev.ordeal.virtual.kernel.process;
 import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_VFORK;
 import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_VM;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Prctl.PR_GET_DUMPABLE;
+import static dev.ordeal.virtual.kernel.abi.Prctl.PR_SET_DUMPABLE;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
@@ -59,6 +61,15 @@ public final class ProcessCalls {
     public Result set_tid_address(LinuxThread thread, long tidptr) {
         thread.clearChildTid = tidptr;
         return BY_KERNEL;
+    }
+
+    /// A process that is not dumpable would lock the supervisor out, so it only seems so.
+    public Result prctl(LinuxThread thread, int option, long arg2) {
+        if (option == PR_SET_DUMPABLE && (arg2 == 0 || arg2 == 1)) {
+            thread.process.isDumpable = arg2 == 1;
+            return thread.process.isDumpable ? BY_KERNEL : OK;
+        }
+        return option == PR_GET_DUMPABLE && !thread.process.isDumpable ? Result.of(0) : BY_KERNEL;
     }
 
     public Result sched_yield(LinuxThread thread) {

@@ -92,6 +92,7 @@ public final class Processes {
                         sharesMemory ? parent.space : spaces++,
                         sharesDescriptors ? parent.fds : parent.fds.copy());
         child.addressSpace.scanned.addAll(parent.addressSpace.scanned);
+        child.isDumpable = parent.isDumpable;
         parent.lastMaker = maker;
         alive.add(child);
         return child;

@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.kernel.process;
 
 import static dev.ordeal.virtual.kernel.abi.Errno.EFAULT;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
@@ -106,6 +107,8 @@ public final class TimeSlice {
             return result == BLOCKED ? Interruption.of(thread) : result;
         } catch (Memory.BadAddress e) {
             return EFAULT;
+        } catch (Memory.BadTime e) {
+            return EINVAL;
         }
     }
 }

@@ -95,6 +95,11 @@ public abstract class Socket extends FileDescription {
         return OK;
     }
 
+    /// Whether it still has its peer.
+    boolean isConnected() {
+        return remoteName() != null;
+    }
+
     boolean isListening() {
         return false;
     }

@@ -151,7 +151,15 @@ public final class SocketCalls {
     }
 
     public Result getpeername(LinuxThread thread, int sockfd, long addr, long addrlen) {
-        return at(thread, sockfd, socket -> putName(thread, socket.remoteName(), addr, addrlen));
+        return at(
+                thread,
+                sockfd,
+                socket ->
+                        putName(
+                                thread,
+                                socket.isConnected() ? socket.remoteName() : null,
+                                addr,
+                                addrlen));
     }
 
     private static Result putName(

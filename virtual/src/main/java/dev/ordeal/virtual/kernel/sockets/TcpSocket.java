@@ -251,6 +251,11 @@ final class TcpSocket extends Socket implements Batchable {
                 : Sockaddr.of(family(), connection.remote);
     }
 
+    @Override
+    boolean isConnected() {
+        return connection != null && isOpen() && !connection.isBroken();
+    }
+
     // The connection
 
     @Override
@@ -265,7 +270,7 @@ final class TcpSocket extends Socket implements Batchable {
             return 0;
         }
         if (connection.isRefused()) {
-            return POLLIN | POLLOUT | POLLERR | POLLHUP;
+            return POLLIN | POLLOUT | POLLERR | POLLHUP | POLLRDHUP;
         }
         int ready = (connection.canRead() ? POLLIN : 0) | (connection.canWrite() ? POLLOUT : 0);
         if (connection.isBroken()) {

@@ -1,17 +1,22 @@
 package dev.ordeal.virtual.kernel.time;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.ADJ_OFFSET_SS_READ;
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_PROCESS_CPUTIME_ID;
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_THREAD_CPUTIME_ID;
 import static dev.ordeal.virtual.kernel.abi.Clock.TIMER_ABSTIME;
+import static dev.ordeal.virtual.kernel.abi.Clock.TIME_OK;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Errno.EOPNOTSUPP;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
 import static dev.ordeal.virtual.kernel.abi.Resource.RUSAGE_CHILDREN;
 import static dev.ordeal.virtual.kernel.abi.Resource.RUSAGE_THREAD;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
 import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.Structs.Timex;
 import dev.ordeal.virtual.kernel.process.GoSysmon;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
@@ -65,6 +70,22 @@ public final class ClockCalls {
             thread.memory().putLongs(tloc, seconds);
         }
         return Result.of(seconds);
+    }
+
+    /// The clock seems synchronized, also when a fault has set it wrong.
+    public Result adjtimex(LinuxThread thread, long buf) {
+        int modes = thread.memory().i32(buf + Timex.MODES);
+        if (modes != 0 && modes != ADJ_OFFSET_SS_READ) {
+            return EPERM;
+        }
+        thread.memory().put(buf, new byte[Timex.SIZE]);
+        thread.memory().putMicros(buf + Timex.TIME, program.time(CLOCK_REALTIME));
+        thread.memory().putLongs(buf + Timex.TICK, TICK / 1_000);
+        return Result.of(TIME_OK);
+    }
+
+    public Result clock_adjtime(LinuxThread thread, int clockid, long buf) {
+        return clockid == CLOCK_REALTIME ? adjtimex(thread, buf) : EOPNOTSUPP;
     }
 
     public Result times(LinuxThread thread, long buf) {

@@ -1,0 +1,9 @@
+package dev.ordeal.virtual.kernel.abi;
+
+/// Operations of prctl(2).
+public final class Prctl {
+    public static final int PR_GET_DUMPABLE = 3;
+    public static final int PR_SET_DUMPABLE = 4;
+
+    private Prctl() {}
+}
