@@ -88,6 +88,28 @@ def reading_and_writing():
     check("flock", os.open("file", os.O_RDONLY), fcntl.LOCK_SH | fcntl.LOCK_NB)
 
 
+def aio():
+    PREAD, PWRITE, FDSYNC, PWRITEV = 0, 1, 3, 8
+    file, completions, read = new("aio"), os.eventfd(0), ctypes.create_string_buffer(20)
+    check("io_setup", 0, out)
+    check("io_setup", 4, out)
+    (context,) = written("q")
+
+    def submit(opcode, fd, buffer, size, offset):
+        address = ctypes.addressof(buffer) if buffer else 0
+        iocb = ctypes.create_string_buffer(struct.pack("q8xH2xi3q8x2i", 70 + opcode, opcode, fd, address, size, offset, 1, completions))
+        check("io_submit", context, 1, longs(ctypes.addressof(iocb)))
+
+    event = lambda count: (count, written("q8xq"), os.eventfd_read(completions), read.value)
+    for request in (PWRITE, file, LETTERS, 3, 1), (PWRITEV, file, FROM_LETTERS, 2, 8), (FDSYNC, file, None, 0, 0), (PREAD, file, read, 20, 0):
+        submit(*request)
+        check("io_getevents", context, 1, 4, out, show=event)
+    submit(PWRITE, os.open("aio", os.O_RDONLY), LETTERS, 1, 0)
+    check("io_pgetevents", context, 1, 4, out, longs(0, 1000))
+    for _ in range(2):
+        check("io_destroy", context)
+
+
 def descriptors():
     both = os.O_NONBLOCK | os.O_CLOEXEC
     check("pipe", out, show=lambda _: [flags(fd) for fd in written("2i")])
@@ -307,5 +329,5 @@ def machine():
 
 
 os.umask(0o022)
-for part in reading_and_writing, descriptors, names, status, memory, polling, sockets, clocks, timers, signals, processes, machine:
+for part in reading_and_writing, aio, descriptors, names, status, memory, polling, sockets, clocks, timers, signals, processes, machine:
     part()

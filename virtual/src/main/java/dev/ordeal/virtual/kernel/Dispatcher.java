@@ -6,6 +6,7 @@ import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import dev.ordeal.virtual.kernel.Row.Cost;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.files.AioCalls;
 import dev.ordeal.virtual.kernel.files.CopyCalls;
 import dev.ordeal.virtual.kernel.files.DiskAccess;
 import dev.ordeal.virtual.kernel.files.FdCalls;
@@ -66,6 +67,7 @@ final class Dispatcher {
                     new UtimeCalls(program),
                     new MemoryCalls(program, disk),
                     new CopyCalls(disk),
+                    new AioCalls(program, disk),
                     new TimerCalls(program),
                     new SignalCalls(program),
                     new ProcessCalls(program),

@@ -7,6 +7,7 @@ import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
 import dev.ordeal.virtual.kernel.Row.Cost;
 import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.files.AioCalls;
 import dev.ordeal.virtual.kernel.files.CopyCalls;
 import dev.ordeal.virtual.kernel.files.FdCalls;
 import dev.ordeal.virtual.kernel.files.IoCalls;
@@ -156,12 +157,14 @@ final class SystemCallTable {
             case INOTIFY_INIT -> simulated(FdCalls.class);
             case INOTIFY_INIT1 -> simulated(FdCalls.class);
             case INOTIFY_RM_WATCH -> passed();
-            case IO_CANCEL -> refused(ENOSYS);
-            case IO_DESTROY -> refused(ENOSYS);
-            case IO_GETEVENTS -> refused(ENOSYS);
-            case IO_PGETEVENTS -> refused(ENOSYS);
-            case IO_SETUP -> refused(ENOSYS);
-            case IO_SUBMIT -> refused(ENOSYS);
+            case IO_CANCEL -> refusedQuietly(EINVAL).note("as Linux answers for files");
+            case IO_DESTROY -> simulated(AioCalls.class);
+            case IO_GETEVENTS -> simulated(AioCalls.class);
+            case IO_PGETEVENTS -> simulated(AioCalls.class);
+            case IO_SETUP -> simulated(AioCalls.class);
+            case IO_SUBMIT ->
+                    simulated(AioCalls.class)
+                            .note("reads, writes and fsyncs of files; no `IOCB_CMD_POLL`");
             case IO_URING_ENTER -> refused(ENOSYS);
             case IO_URING_REGISTER -> refused(ENOSYS);
             case IO_URING_SETUP ->

@@ -279,6 +279,29 @@ public final class Structs {
         private InotifyEvent() {}
     }
 
+    /// `struct iocb`
+    public static final class Iocb {
+        public static final int AIO_DATA = 0;
+        public static final int AIO_RW_FLAGS = 12;
+        public static final int AIO_LIO_OPCODE = 16;
+        public static final int AIO_FILDES = 20;
+        public static final int AIO_BUF = 24;
+        public static final int AIO_NBYTES = 32;
+        public static final int AIO_OFFSET = 40;
+        public static final int AIO_FLAGS = 56;
+        public static final int AIO_RESFD = 60;
+        public static final int SIZE = 64;
+
+        private Iocb() {}
+    }
+
+    /// `struct io_event`
+    public static final class IoEvent {
+        public static final int SIZE = 32;
+
+        private IoEvent() {}
+    }
+
     /// `struct seccomp_data`
     public static final class SeccompData {
         public static final int NR = 0;

@@ -16,7 +16,7 @@ public final class Scratch {
         this(ByteBuffer.allocateDirect(size));
     }
 
-    Scratch(ByteBuffer direct) {
+    public Scratch(ByteBuffer direct) {
         bytes = direct.order(ByteOrder.LITTLE_ENDIAN);
         address = Linux.address(bytes);
     }

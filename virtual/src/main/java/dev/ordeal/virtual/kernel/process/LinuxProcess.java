@@ -3,6 +3,7 @@ package dev.ordeal.virtual.kernel.process;
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
 
 import dev.ordeal.virtual.kernel.fd.FdTable;
+import dev.ordeal.virtual.kernel.fd.FileDescription;
 import dev.ordeal.virtual.kernel.host.IdMap;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Memory;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// One process of a [Program]: an address space, descriptors and threads.
@@ -38,6 +40,7 @@ public final class LinuxProcess {
     public final Memory memory;
     public final Map<Integer, LinuxThread> threads = new LinkedHashMap<>();
     int threadsBegun;
+    public final Map<Long, FileDescription> aioContexts = new TreeMap<>();
     public final List<IntervalTimer> timers = new ArrayList<>();
     public FdTable fds;
 
@@ -205,12 +208,18 @@ public final class LinuxProcess {
         program.locks.wakeWaiters();
         timers.forEach(IntervalTimer::close);
         timers.clear();
+        closeAioContexts();
         space = newSpace;
         retired = null;
         isDumpable = true;
         batch = null;
         sysmon = new GoSysmon(this);
         addressSpace.close();
+    }
+
+    private void closeAioContexts() {
+        aioContexts.values().forEach(FileDescription::close);
+        aioContexts.clear();
     }
 
     /// Ends what it had. Its parent still hears of its end.
@@ -220,6 +229,7 @@ public final class LinuxProcess {
             each.end();
         }
         threads.clear();
+        closeAioContexts();
         for (IntervalTimer each : timers) {
             each.close();
         }

@@ -40,7 +40,7 @@ public final class LinuxThread extends Strand {
     public final long[] arguments = new long[6];
 
     /// The address of the instruction after the call.
-    long returnsTo;
+    public long returnsTo;
 
     private long callsMade;
     private long callsAnswered;

@@ -175,7 +175,7 @@ public abstract class Program extends Node {
         world.scheduler.works(nanos);
     }
 
-    void after(long nanos, Runnable task) {
+    public void after(long nanos, Runnable task) {
         Timers.Timer unused = world.after(this, Math.max(0, nanos), task);
     }
 

@@ -1,0 +1,212 @@
+package dev.ordeal.virtual.kernel.files;
+
+import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_CMD_FDSYNC;
+import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_CMD_FSYNC;
+import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_CMD_PREAD;
+import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_CMD_PREADV;
+import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_CMD_PWRITE;
+import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_CMD_PWRITEV;
+import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_FLAG_RESFD;
+import static dev.ordeal.virtual.kernel.abi.Errno.EBADF;
+import static dev.ordeal.virtual.kernel.abi.Errno.EFAULT;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Errno.EIO;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_ACCMODE;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_WRONLY;
+import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+import static dev.ordeal.virtual.kernel.abi.Result.OK;
+
+import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.abi.Structs.Iocb;
+import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.fd.EventFd;
+import dev.ordeal.virtual.kernel.fd.OpenFile;
+import dev.ordeal.virtual.kernel.host.HostFiles;
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.Memory;
+import dev.ordeal.virtual.kernel.host.Memory.Iovec;
+import dev.ordeal.virtual.kernel.host.Scratch;
+import dev.ordeal.virtual.kernel.host.SharedMemory;
+import dev.ordeal.virtual.kernel.process.LinuxProcess;
+import dev.ordeal.virtual.kernel.process.LinuxThread;
+import dev.ordeal.virtual.kernel.process.Program;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One `struct iocb`. It takes effect when it completes, so a program that answers before that loses data in a crash.
+final class AioRequest {
+    private static final Scratch BUFFER =
+            new Scratch(
+                    ByteBuffer.allocateDirect((1 << 20) + SharedMemory.PAGE)
+                            .alignedSlice(SharedMemory.PAGE)
+                            .slice(0, 1 << 20));
+
+    /// Where the program has it.
+    final long address;
+
+    private final LinuxProcess process;
+    private final DiskAccess access;
+    private final ByteBuffer iocb;
+    private final List<Iovec> buffers;
+
+    /// Null if it is on no disk of the machine.
+    private final @Nullable OpenFile file;
+
+    private final @Nullable EventFd completions;
+
+    /// The supervisor's copy of the file descriptor, which the program may close meanwhile.
+    private final int real;
+
+    AioRequest(LinuxProcess process, DiskAccess access, long address) {
+        this.process = process;
+        this.access = access;
+        this.address = address;
+        iocb = process.memory.structure(address, Iocb.SIZE);
+        long buf = iocb.getLong(Iocb.AIO_BUF);
+        long nbytes = iocb.getLong(Iocb.AIO_NBYTES);
+        boolean isVector = opcode() == IOCB_CMD_PREADV || opcode() == IOCB_CMD_PWRITEV;
+        buffers = isVector ? process.memory.iovecs(buf, (int) nbytes) : Iovec.single(buf, nbytes);
+        completions =
+                wantsEventFd()
+                                && process.fds.get(iocb.getInt(Iocb.AIO_RESFD))
+                                        instanceof EventFd eventfd
+                        ? eventfd
+                        : null;
+        real = Linux.pidfdGetfd(process.pidfd, fd());
+        file = real < 0 ? null : access.file(process, fd());
+    }
+
+    long data() {
+        return iocb.getLong(Iocb.AIO_DATA);
+    }
+
+    private int fd() {
+        return iocb.getInt(Iocb.AIO_FILDES);
+    }
+
+    private int opcode() {
+        return iocb.getShort(Iocb.AIO_LIO_OPCODE);
+    }
+
+    private int rwFlags() {
+        return iocb.getInt(Iocb.AIO_RW_FLAGS);
+    }
+
+    private boolean wantsEventFd() {
+        return (iocb.getInt(Iocb.AIO_FLAGS) & IOCB_FLAG_RESFD) != 0;
+    }
+
+    private boolean isRead() {
+        return opcode() == IOCB_CMD_PREAD || opcode() == IOCB_CMD_PREADV;
+    }
+
+    private boolean isWrite() {
+        return opcode() == IOCB_CMD_PWRITE || opcode() == IOCB_CMD_PWRITEV;
+    }
+
+    private boolean isFsync() {
+        return opcode() == IOCB_CMD_FSYNC || opcode() == IOCB_CMD_FDSYNC;
+    }
+
+    /// Why `io_submit` does not take it; null if it does.
+    @Nullable Errno rejection(LinuxThread thread) {
+        int accessMode = Linux.statusFlags(real) & O_ACCMODE;
+        if (real < 0
+                || (isRead() && accessMode == O_WRONLY)
+                || (isWrite() && accessMode == O_RDONLY)) {
+            return EBADF;
+        }
+        if (process.fds.get(fd()) != null || !(isRead() || isWrite() || isFsync())) {
+            return thread.refuse("anything but reads, writes and fsyncs of files", EINVAL);
+        }
+        return iocb.getLong(Iocb.AIO_OFFSET) < 0 || (wantsEventFd() && completions == null)
+                ? EINVAL
+                : null;
+    }
+
+    /// How long it takes. Requests overtake each other.
+    long drawNanos() {
+        Program program = process.program;
+        boolean syncs =
+                isFsync() || (isWrite() && file != null && DiskAccess.syncs(file, rwFlags()));
+        return program.syncNanos() / (syncs ? 1 : 10) + (isRead() ? 0 : program.disk.extraNanos());
+    }
+
+    Result carryOut() {
+        if (completions != null) {
+            completions.add(1);
+        }
+        try {
+            if (isFsync()) {
+                return fsync();
+            }
+            return isRead() ? read() : write();
+        } catch (Memory.BadAddress | Memory.Gone e) {
+            return EFAULT;
+        }
+    }
+
+    private Result fsync() {
+        if (file == null) {
+            return OK;
+        }
+        if (process.program.disk.isFailing()) {
+            return EIO;
+        }
+        process.program.disk.fsync(file.disk());
+        return OK;
+    }
+
+    private Result read() {
+        long offset = iocb.getLong(Iocb.AIO_OFFSET);
+        int size = Memory.size(buffers);
+        if (file != null && !file.isAligned(offset, size)) {
+            return EINVAL;
+        }
+        int done = 0;
+        while (done < size) {
+            int part = Math.min(size - done, BUFFER.size());
+            long count = Linux.call(SystemCall.PREAD64, real, BUFFER.address, part, offset + done);
+            if (count < 0) {
+                return Errno.ofRaw(count);
+            }
+            process.memory.scatter(Memory.behind(buffers, done), BUFFER.bytes((int) count));
+            done += (int) count;
+            if (count < part) {
+                break;
+            }
+        }
+        return Result.of(done);
+    }
+
+    private Result write() {
+        byte[] bytes = process.memory.gather(buffers);
+        long offset = iocb.getLong(Iocb.AIO_OFFSET);
+        if (file != null) {
+            offset = DiskAccess.appends(file, rwFlags()) ? HostFiles.size(real) : offset;
+            Result allowed =
+                    access.recordWrite(
+                            file, offset, bytes.length, DiskAccess.syncs(file, rwFlags()));
+            if (allowed != BY_KERNEL) {
+                return allowed;
+            }
+        }
+        for (int done = 0; done < bytes.length; ) {
+            int part = Math.min(bytes.length - done, BUFFER.size());
+            BUFFER.put(bytes, done, part);
+            long count = Linux.call(SystemCall.PWRITE64, real, BUFFER.address, part, offset + done);
+            if (count < 0) {
+                return Errno.ofRaw(count);
+            }
+            done += (int) count;
+        }
+        return Result.of(bytes.length);
+    }
+
+    void close() {
+        Linux.close(real);
+    }
+}
