@@ -49,6 +49,7 @@ final class LinuxNode extends Program {
     /// The files are real, and those of another process for the simulation.
     @Override
     String loseUnsynced() {
+        process().host.timeWait.clear();
         return Machine.outside(() -> process().disk.losePower());
     }
 }

@@ -17,6 +17,9 @@ public final class Endpoint {
     /// What may be underway or unread in one direction: the buffers of both kernels.
     public static final int WINDOW = 2 << 20;
 
+    /// The part of that at the receiver, unless its program chooses.
+    public static final int RECEIVE_BUFFER = 128 << 10;
+
     final Node node;
     public final InetSocketAddress local;
     public final InetSocketAddress remote;
@@ -51,6 +54,9 @@ public final class Endpoint {
     private int underway;
     private boolean outputShut;
     private boolean muted;
+    private boolean sentFirstFin;
+    private int sendBuffer = WINDOW - RECEIVE_BUFFER;
+    private int receiveBuffer = RECEIVE_BUFFER;
 
     /// After how long a silence it gives up; 0: never.
     private long silenceNanos;
@@ -216,9 +222,10 @@ public final class Endpoint {
     }
 
     private void confirmed(int count) {
-        boolean full = underway >= WINDOW;
+        boolean wasFull = room() == 0;
+        boolean wasTight = !hasPlentyOfRoom();
         underway -= count;
-        if (full) {
+        if (wasFull || (wasTight && hasPlentyOfRoom())) {
             waiters.wake();
         }
     }
@@ -227,6 +234,7 @@ public final class Endpoint {
         traffic.arrives(message, !closed);
         if (closed) {
             // Nobody will read it, and the sender is told so.
+            sentFirstFin = false;
             send(() -> peer().breakWith(ErrorCode.ECONNRESET));
         } else {
             arrived.add(bytes);
@@ -252,12 +260,38 @@ public final class Endpoint {
 
     /// Whether a write does something: it takes bytes, or throws.
     public boolean canWrite() {
-        return underway < WINDOW || closed || outputShut || broken != null;
+        return room() > 0 || closed || outputShut || broken != null;
     }
 
     /// How many bytes can be written without waiting.
     public int room() {
-        return Math.max(0, WINDOW - underway);
+        return Math.max(0, sendBuffer + peersBuffer() - underway);
+    }
+
+    private int peersBuffer() {
+        return peer == null ? RECEIVE_BUFFER : peer.receiveBuffer;
+    }
+
+    /// Whether a third of the send buffer is free: only then does Linux's `poll` ask for more.
+    public boolean hasPlentyOfRoom() {
+        return room() >= sendBuffer / 3;
+    }
+
+    /// The bytes that the peer's kernel has not taken yet (`SIOCOUTQ`).
+    public int unsent() {
+        return peer == null ? 0 : underway - Math.min(peer.unread, peer.receiveBuffer);
+    }
+
+    /// As `SO_SNDBUF` and `SO_RCVBUF`.
+    public void setBuffers(int send, int receive) {
+        if (send != sendBuffer || receive != receiveBuffer) {
+            sendBuffer = send;
+            receiveBuffer = receive;
+            waiters.wake();
+            if (peer != null) {
+                peer.waiters.wake();
+            }
+        }
     }
 
     /// Sends what there is room for, without waiting: the number of bytes.
@@ -268,7 +302,7 @@ public final class Endpoint {
         if (outputShut || broken != null) {
             throw new SocketException(ErrorCode.EPIPE.message);
         }
-        int size = Math.min(from.remaining(), WINDOW - underway);
+        int size = Math.min(from.remaining(), room());
         if (size > 0) {
             byte[] bytes = new byte[size];
             from.get(bytes);
@@ -298,6 +332,7 @@ public final class Endpoint {
         if (!outputShut) {
             outputShut = true;
             if (broken == null && !closed) {
+                sentFirstFin = !ended;
                 send(peer()::deliverFin);
             }
             waiters.wake();
@@ -338,6 +373,7 @@ public final class Endpoint {
         }
         if (peer != null && broken == null) {
             if (abort || unread > 0) {
+                sentFirstFin = false;
                 out.forget();
                 send(() -> peer().breakWith(ErrorCode.ECONNRESET));
             } else {
@@ -349,6 +385,11 @@ public final class Endpoint {
         unread = 0;
         live.remove(this);
         waiters.wake();
+    }
+
+    /// Whether it goes through `TIME_WAIT`: it has sent the first FIN, and no reset has followed.
+    public boolean endsInTimeWait() {
+        return sentFirstFin && broken == null && !peer().isBroken();
     }
 
     public boolean isClosed() {

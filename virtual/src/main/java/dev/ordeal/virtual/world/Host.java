@@ -28,10 +28,12 @@ public final class Host {
 
     public final Disk disk;
     public final MachineClock clock;
+    public final TimeWait timeWait;
 
     Host(String name, int number, MachineClock clock, Disk disk) {
         this.name = name;
         this.clock = clock;
+        timeWait = new TimeWait(clock);
         this.disk = disk;
         address = address(name, 10, 0, number >> 8, number);
         byte[] bytes = lastOf16(number);

@@ -112,7 +112,8 @@ final class AsRealIT {
                 "options.py",
                 "resets.py",
                 "names.py",
-                "tables.py"
+                "tables.py",
+                "tcp.py"
             })
     void sockets(String name) throws IOException, InterruptedException {
         pythonPrograms(name);

@@ -190,4 +190,29 @@ final class SocketsIT {
                         "ordeal: unsupported system call socket (protocol 132): returned EPROTONOSUPPORT",
                         "[Errno 93] Protocol not supported");
     }
+
+    @Test
+    void onlyWhoClosesFirstHoldsItsPortForAMinute() throws Exception {
+        machines.run(
+                start(
+                        "one",
+                        """
+                        import time
+                        for port, server_first in (7001, True), (7002, False):
+                            with create_server(("127.0.0.1", port)) as listening:
+                                ends = [create_connection(("127.0.0.1", port)), listening.accept()[0]]
+                            ends[server_first].close()
+                            ends[not server_first].recv(1)
+                            ends[not server_first].close()
+                            for seconds in range(99):
+                                try:
+                                    socket().bind(("", port))
+                                    break
+                                except OSError:
+                                    time.sleep(1)
+                            print(seconds)
+                        """));
+
+        assertThat(machines.printed).containsExactly("60", "0");
+    }
 }

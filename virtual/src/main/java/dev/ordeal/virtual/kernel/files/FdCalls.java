@@ -16,6 +16,7 @@ import static dev.ordeal.virtual.kernel.abi.Ioctl.FIOCLEX;
 import static dev.ordeal.virtual.kernel.abi.Ioctl.FIONBIO;
 import static dev.ordeal.virtual.kernel.abi.Ioctl.FIONCLEX;
 import static dev.ordeal.virtual.kernel.abi.Ioctl.FIONREAD;
+import static dev.ordeal.virtual.kernel.abi.Ioctl.TIOCOUTQ;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
@@ -145,6 +146,13 @@ public final class FdCalls {
             }
             case FIONREAD -> {
                 thread.memory().putInt(argp, description.available());
+                yield OK;
+            }
+            case TIOCOUTQ -> {
+                if (!(description instanceof Socket socket)) {
+                    yield ENOTTY;
+                }
+                thread.memory().putInt(argp, socket.unsent());
                 yield OK;
             }
             // Names of interfaces, for example, are asked at any socket.

@@ -100,6 +100,11 @@ public abstract class Socket extends FileDescription {
         return remoteName() != null;
     }
 
+    /// The bytes that it has sent, and that the peer's kernel has not taken.
+    public int unsent() {
+        return 0;
+    }
+
     boolean isListening() {
         return false;
     }

@@ -38,7 +38,7 @@ final class SocketOptions {
 
     /// Linux counts its own needs, too.
     private static byte[] room(byte[] wanted) {
-        return ints(Math.max(2304, 2 * numbers(wanted).getInt()));
+        return ints(Math.clamp(2L * numbers(wanted).getInt(), 2304, 8 << 20));
     }
 
     byte[] get(SocketOption option) {
@@ -60,6 +60,11 @@ final class SocketOptions {
 
     int number(SocketOption option) {
         return numbers(get(option)).getInt();
+    }
+
+    /// The value that the program has set, if it has.
+    int numberOr(SocketOption option, int otherwise) {
+        return values.containsKey(option) ? number(option) : otherwise;
     }
 
     boolean isOn(SocketOption option) {

@@ -52,6 +52,7 @@ final class TcpSocket extends Socket implements Batchable {
     private static final int MOST_AT_ONCE = 256 << 10;
 
     private @Nullable InetSocketAddress bound;
+
     private @Nullable Listener listener;
     private @Nullable Endpoint connection;
 
@@ -74,6 +75,7 @@ final class TcpSocket extends Socket implements Batchable {
     private TcpSocket(TcpSocket listening, Endpoint connection) {
         this(listening.program, listening.family());
         options.inherit(listening.options);
+        bound = connection.local;
         attach(connection);
         toldOfAnswer = true;
     }
@@ -92,6 +94,10 @@ final class TcpSocket extends Socket implements Batchable {
     void apply(SocketOption option) {
         if (connection != null) {
             connection.setTimeouts(options.unansweredNanos(), options.silenceNanos());
+            connection.setBuffers(
+                    options.numberOr(
+                            SocketOption.SO_SNDBUF, Endpoint.WINDOW - Endpoint.RECEIVE_BUFFER),
+                    options.numberOr(SocketOption.SO_RCVBUF, Endpoint.RECEIVE_BUFFER));
         }
     }
 
@@ -106,12 +112,15 @@ final class TcpSocket extends Socket implements Batchable {
         if (hasPort() || !speaks(anywhere(), at)) {
             return EINVAL;
         }
-        List<TcpSocket> others = MachineSockets.of(program.host).boundSockets;
+        MachineSockets machine = MachineSockets.of(program.host);
         Predicate<Binding> isHeld =
-                wanted -> others.stream().anyMatch(each -> each.keepsOut(this, wanted));
+                wanted ->
+                        machine.boundSockets.stream().anyMatch(each -> each.keepsOut(this, wanted))
+                                || program.host.timeWait.holds(
+                                        wanted, options.isOn(SocketOption.SO_REUSEADDR));
         try {
             bound = net().free(program, binding(at), isHeld).at();
-            others.add(this);
+            machine.boundSockets.add(this);
             return OK;
         } catch (CodedException e) {
             return Errno.of(e.code);
@@ -272,7 +281,9 @@ final class TcpSocket extends Socket implements Batchable {
         if (connection.isRefused()) {
             return POLLIN | POLLOUT | POLLERR | POLLHUP | POLLRDHUP;
         }
-        int ready = (connection.canRead() ? POLLIN : 0) | (connection.canWrite() ? POLLOUT : 0);
+        boolean isWritable =
+                connection.hasPlentyOfRoom() || connection.isOutputShut() || connection.isBroken();
+        int ready = (connection.canRead() ? POLLIN : 0) | (isWritable ? POLLOUT : 0);
         if (connection.isBroken()) {
             return ready | (toldOfBreak ? 0 : POLLERR) | POLLHUP | POLLRDHUP;
         }
@@ -287,6 +298,11 @@ final class TcpSocket extends Socket implements Batchable {
     @Override
     public int room() {
         return connection == null ? 0 : connection.room();
+    }
+
+    @Override
+    public int unsent() {
+        return connection == null ? 0 : connection.unsent();
     }
 
     private boolean isOpen() {
@@ -457,6 +473,12 @@ final class TcpSocket extends Socket implements Batchable {
         }
         if (connection != null) {
             connection.close(options.abortsAtClose());
+            if (bound != null) {
+                program.host.timeWait.add(
+                        connection,
+                        binding(connection.local),
+                        options.isOn(SocketOption.SO_REUSEADDR));
+            }
         }
     }
 }
