@@ -312,14 +312,17 @@ static long fork_with(long flags) { return call(__NR_clone, flags | CLONE_FILES 
 
 // What the program may take, and sees as its limits: the same on each real machine, where that allows as much.
 static void limit(int resource, uint64_t soft, uint64_t hard) {
-  uint64_t most[2] = {soft, hard};
-  call(__NR_prlimit64, 0, resource, most, 0);
+  uint64_t most[2];
+  must(call(__NR_prlimit64, 0, resource, 0, most), "read a limit");
+  if (hard < most[1]) most[1] = hard;
+  most[0] = soft < most[1] ? soft : most[1];
+  must(call(__NR_prlimit64, 0, resource, most, 0), "set a limit");
 }
 
 static void limits(void) {
   limit(3 /* RLIMIT_STACK */, 8 << 20, ~0ULL);
   limit(4 /* RLIMIT_CORE */, 0, 0);
-  limit(7 /* RLIMIT_NOFILE */, 1024, 4096);
+  limit(7 /* RLIMIT_NOFILE */, 1024, 1 << 20);
 }
 
 // Nothing of the supervisor's surroundings is inherited: descriptors, signals that it ignores or blocks, its mask for new files.

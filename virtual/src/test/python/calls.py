@@ -325,6 +325,12 @@ def machine():
     check("getcpu", out, show=lambda _: written("i")[0] in os.sched_getaffinity(0))
     size = check("sched_getaffinity", 0, 1024, out, show=lambda size: any(text(size)))
     check("sched_setaffinity", 0, size, text(size))
+    limit = lambda _: written("2q")
+    check("setrlimit", 7, longs(600, 500))
+    check("setrlimit", 7, longs(500, 600))
+    check("prlimit64", 0, 7, longs(400, 600), out, show=limit)
+    check("getrlimit", 7, out, show=limit)
+    check("dup3", new("file"), 400)
     check("mount", b"none", b"missing", b"tmpfs")
 
 

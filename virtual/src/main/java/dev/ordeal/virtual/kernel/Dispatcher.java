@@ -19,6 +19,7 @@ import dev.ordeal.virtual.kernel.files.SizeCalls;
 import dev.ordeal.virtual.kernel.files.StatCalls;
 import dev.ordeal.virtual.kernel.files.SyncCalls;
 import dev.ordeal.virtual.kernel.files.UtimeCalls;
+import dev.ordeal.virtual.kernel.process.LimitCalls;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.ProcessCalls;
 import dev.ordeal.virtual.kernel.process.Program;
@@ -71,6 +72,7 @@ final class Dispatcher {
                     new TimerCalls(program),
                     new SignalCalls(program),
                     new ProcessCalls(program),
+                    new LimitCalls(),
                     new MachineCalls(program)
                 };
     }

@@ -20,6 +20,7 @@ import dev.ordeal.virtual.kernel.files.StatCalls;
 import dev.ordeal.virtual.kernel.files.SyncCalls;
 import dev.ordeal.virtual.kernel.files.UtimeCalls;
 import dev.ordeal.virtual.kernel.process.Futexes;
+import dev.ordeal.virtual.kernel.process.LimitCalls;
 import dev.ordeal.virtual.kernel.process.ProcessCalls;
 import dev.ordeal.virtual.kernel.process.SignalCalls;
 import dev.ordeal.virtual.kernel.sockets.MessageCalls;
@@ -143,7 +144,7 @@ final class SystemCallTable {
             case GETRANDOM -> simulated(MachineCalls.class).note("drawn from the seed");
             case GETRESGID -> notIntercepted();
             case GETRESUID -> notIntercepted();
-            case GETRLIMIT -> notIntercepted();
+            case GETRLIMIT -> simulated(LimitCalls.class, Cost.NO_STEP);
             case GETRUSAGE -> simulated(ClockCalls.class).note("only the user time is counted");
             case GETSID -> notIntercepted();
             case GETSOCKNAME -> simulated(SocketCalls.class);
@@ -277,7 +278,10 @@ final class SystemCallTable {
             case PREAD64 -> notIntercepted();
             case PREADV -> simulated(IoCalls.class);
             case PREADV2 -> simulated(IoCalls.class);
-            case PRLIMIT64 -> notIntercepted();
+            case PRLIMIT64 ->
+                    simulated(LimitCalls.class, Cost.NO_STEP)
+                            .note(
+                                    "`RLIMIT_NOFILE` can be raised to 1,048,576; the host's hard limit still holds");
             case PROCESS_MADVISE -> passed();
             case PROCESS_MRELEASE -> refused(ENOSYS);
             case PROCESS_VM_READV -> refused(ENOSYS);
@@ -356,7 +360,10 @@ final class SystemCallTable {
             case SETRESGID -> passed();
             case SETRESUID -> passed();
             case SETREUID -> passed();
-            case SETRLIMIT -> passed();
+            case SETRLIMIT ->
+                    simulated(LimitCalls.class, Cost.NO_STEP)
+                            .note(
+                                    "`RLIMIT_NOFILE` can be raised to 1,048,576; the host's hard limit still holds");
             case SETSID -> passed();
             case SETSOCKOPT ->
                     simulated(SocketCalls.class).note("the log names options that are ignored");

@@ -260,8 +260,12 @@ final class MachineIT {
     /// Programs follow them.
     @Test
     void itsLimitsAreTheSameOnEachRealMachine() throws IOException, InterruptedException {
-        assertThat(run("ulimit -n; ulimit -Hn; ulimit -s; ulimit -c", 1))
-                .containsExactly("1024", "4096", "8192", "0");
+        assertThat(
+                        run(
+                                "ulimit -n; ulimit -Hn; ulimit -s; ulimit -c; ulimit -n 500000; grep files /proc/self/limits | xargs",
+                                1))
+                .containsExactly(
+                        "1024", "1048576", "8192", "0", "Max open files 500000 500000 files");
     }
 
     @Test

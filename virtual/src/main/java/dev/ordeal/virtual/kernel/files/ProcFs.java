@@ -154,6 +154,10 @@ public final class ProcFs {
             case "io" -> Linux.text(real).replaceAll("\\d+", "0");
             case "stat" -> stat(Linux.text(real));
             case "statm" -> Linux.text(real).replaceFirst(" \\d+ \\d+ ", " " + PAGES + " 0 ");
+            case "limits" ->
+                    limits(
+                            reader.program.processes().withPid(Integer.parseInt(number.toString())),
+                            Linux.text(real));
             case "status" -> status(Linux.text(real));
             default -> null;
         };
@@ -182,5 +186,15 @@ public final class ProcFs {
                 .replaceAll("(?m)^(Cpus_allowed):.*", "$1:\t1")
                 .replaceAll("(?m)^(State):\t[^Z].*", "$1:\tS (sleeping)")
                 .replaceAll("(?m)^(SigQ):.*", "$1:\t0/4096");
+    }
+
+    private static String limits(@Nullable LinuxProcess process, String real) {
+        return process == null
+                ? real
+                : real.replaceFirst(
+                        "(Max open files +).*",
+                        "$1"
+                                + "%-21s%-21sfiles     "
+                                        .formatted(process.nofile.soft(), process.nofile.hard()));
     }
 }

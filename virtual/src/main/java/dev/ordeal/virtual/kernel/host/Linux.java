@@ -279,6 +279,15 @@ public final class Linux {
         return failure < 0 ? Integer.MAX_VALUE : SMALL.getInt(0);
     }
 
+    /// Sets the soft limit, as far as the hard one allows.
+    public static boolean setRlimitNofile(int process, long soft) {
+        if (call(SystemCall.PRLIMIT64, process, RLIMIT_NOFILE, 0, SMALL.address) < 0) {
+            return false;
+        }
+        SMALL.putLong(0, Math.min(soft, SMALL.getLong(Long.BYTES)));
+        return call(SystemCall.PRLIMIT64, process, RLIMIT_NOFILE, SMALL.address, 0) == 0;
+    }
+
     /// A copy of another process's descriptor; negative if it has none.
     public static int pidfdGetfd(int process, int descriptor) {
         return (int) call(SystemCall.PIDFD_GETFD, process, descriptor, 0);

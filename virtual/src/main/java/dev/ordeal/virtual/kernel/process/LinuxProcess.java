@@ -69,6 +69,7 @@ public final class LinuxProcess {
 
     public long childrensNanos;
 
+    public LimitCalls.Limit nofile = LimitCalls.NOFILE;
     boolean over;
     boolean isDumpable = true;
     public @Nullable IntervalTimer alarm;

@@ -30,6 +30,11 @@ public final class Processes {
         return List.copyOf(alive);
     }
 
+    /// The living process that the program knows by this number.
+    public @Nullable LinuxProcess withPid(int pid) {
+        return alive.stream().filter(each -> each.pid == pid).findFirst().orElse(null);
+    }
+
     boolean areSeveral() {
         return alive.size() > 1;
     }
@@ -93,6 +98,7 @@ public final class Processes {
                         sharesDescriptors ? parent.fds : parent.fds.copy());
         child.addressSpace.scanned.addAll(parent.addressSpace.scanned);
         child.isDumpable = parent.isDumpable;
+        child.nofile = parent.nofile;
         parent.lastMaker = maker;
         alive.add(child);
         return child;
