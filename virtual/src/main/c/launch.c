@@ -15,7 +15,11 @@
 //
 // When everything is ready, descriptor 3 of the first process is a socket of the machine's network, and 4 is the filter. The first process
 // ends with the program's exit code, or with 128 and the number of the signal. What fails is written to the standard error, and ends it
-// with 125.
+// with 125. When the program ends, its exit code is written there at once, as one byte: its children may live on.
+#include <stddef.h>
+#include <stdint.h>
+
+#include <linux/errno.h>
 #include <linux/filter.h>
 #include <linux/if_addr.h>
 #include <linux/if_link.h>
@@ -25,11 +29,11 @@
 #include <linux/rtnetlink.h>
 #include <linux/sched.h>
 #include <linux/seccomp.h>
+#include <linux/signal.h>
 #include <linux/veth.h>
+#include <linux/wait.h>
 #include <asm/unistd.h>
 #include <asm/prctl.h>
-#include <stddef.h>
-#include <stdint.h>
 
 #ifndef SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV
 #define SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV (1UL << 5)
@@ -352,6 +356,20 @@ static int await_machine(long first, long supervisor) {
   return exit_code(status);
 }
 
+// The work of the namespace's first process: it reaps the program and all orphans, and ends last.
+static int init(long program) {
+  unsigned char code = 0;
+  siginfo_t ended;
+  while (call(__NR_waitid, P_ALL, 0, &ended, WEXITED | WNOWAIT | __WALL) == 0) {
+    if (ended.si_pid == program) { // Before it is gone, which is what the supervisor waits for.
+      code = (unsigned char)(ended.si_status + (ended.si_code == CLD_EXITED ? 0 : 128));
+      must(call(__NR_write, 2, &code, 1), "tell the exit code");
+    }
+    must(call(__NR_wait4, ended.si_pid, 0, __WALL), "reap a process");
+  }
+  return code;
+}
+
 static void run(char **program, char **environment) {
   char candidate[4096];
   if (program[0][0] == '/' || program[0][0] == '.') {
@@ -416,7 +434,7 @@ static int start(int count, char **arguments) {
 
   long own = CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWIPC | CLONE_NEWUTS | CLONE_NEWNET;
   long user = call(__NR_geteuid, 0), group = call(__NR_getegid, 0);
-  int mapped = 0, status = 0;
+  int mapped = 0;
   long first = fork_with(own);
   if (first < 0) {
     mapped = 1;
@@ -442,14 +460,7 @@ static int start(int count, char **arguments) {
   if (last_process) put("/proc/sys/kernel/ns_last_pid", last_process);
 
   long child = must(fork_with(0), "start a process");
-  if (child > 0) { // The first process of the namespace: it takes over orphans, and ends last.
-    int result = 0;
-    while (1) {
-      long ended = call(__NR_wait4, -1, &status, 0, 0);
-      if (ended == child) result = exit_code(status);
-      if (ended == -10 /* no child is left */) return result;
-    }
-  }
+  if (child > 0) return init(child);
   limits();
   must(install_filter(filter), "watch the program's calls");
   run(program, environment);

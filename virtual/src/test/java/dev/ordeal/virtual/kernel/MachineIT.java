@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What a program finds on a simulated machine, and what it does not reach from there.
 @Tag("smoke")
@@ -348,5 +350,25 @@ final class MachineIT {
                         " 61 00 00 00",
                         "No space left on device",
                         "File too large");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "exit 1, 1, 0",
+        "kill -SEGV $$, 139, 0",
+        "(kill -9 $$; sleep 9), 137, 0",
+        "exit 0, 0, 1"
+    })
+    void onlyAfterASuccessDoChildrenLiveOn(String end, int exitCode, int lines)
+            throws IOException, InterruptedException {
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        LinuxProgram program =
+                machines.start(
+                        "one", List.of("/bin/sh", "-c", "(sleep 5; echo daemon) & " + end + "; :"));
+
+        machines.run(program);
+
+        assertThat(program.exitCode()).isEqualTo(exitCode);
+        assertThat(machines.printed).hasSize(lines);
     }
 }

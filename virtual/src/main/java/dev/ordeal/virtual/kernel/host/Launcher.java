@@ -107,6 +107,11 @@ public final class Launcher {
         return exitCode < 0;
     }
 
+    /// Whether the program has ended by a signal, or with another code than 0. To be asked once, when its process is gone.
+    public boolean hasProgramFailed() {
+        return Linux.available(output) > 0 && Linux.read(output, -1, 1)[0] != 0;
+    }
+
     /// As a shell says it; -1 before its [end][#awaitEnd].
     public int exitCode() {
         return exitCode;

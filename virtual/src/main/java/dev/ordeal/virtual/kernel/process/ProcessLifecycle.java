@@ -32,6 +32,7 @@ final class ProcessLifecycle {
     private final Handover handover;
     private final Processes processes;
     private final Futexes futexes;
+    private @Nullable LinuxProcess firstProcess;
 
     ProcessLifecycle(
             Program program, SeccompNotifier notifier, Handover handover, Futexes futexes) {
@@ -46,6 +47,7 @@ final class ProcessLifecycle {
     void begin(FdTable descriptors) {
         LinuxThread first = processes.first(notifier.receive(), descriptors);
         first.beginCall(notifier.last(first.arguments));
+        firstProcess = first.process;
         first.ready();
     }
 
@@ -211,6 +213,9 @@ final class ProcessLifecycle {
         }
         futexes.wakeAtAbandonedLocks();
         notifyParent(process);
+        if (process == firstProcess) {
+            program.afterFirstProcess();
+        }
         resumeVforkParent(vforkParent);
         for (LinuxProcess each : orphans) {
             processes.reparent(each);

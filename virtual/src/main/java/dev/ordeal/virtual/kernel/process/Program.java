@@ -238,6 +238,13 @@ public abstract class Program extends Node {
         return timeSlice;
     }
 
+    /// Its first process is gone, and others live. They are a daemon if it has succeeded. Otherwise they must not hide the failure.
+    void afterFirstProcess() {
+        if (launched.hasProgramFailed()) {
+            after(0, () -> world.crash(this));
+        }
+    }
+
     /// Its last process has ended.
     void finish() {
         if (over) {
