@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /// Runs nodes as processes of this machine: first its program, and then the companions. A subclass decides where they run, and how they
 /// reach each other.
@@ -137,10 +136,32 @@ public abstract class LocalHost extends PublishedHost<List<LocalHost.Started>> {
 
     /// These processes and all that they have started: `start` may be a script. Parents come first, so that they start nothing anew.
     private static List<ProcessHandle> handles(List<Started> processes) {
-        return processes.stream()
-                .map(Started::program)
-                .flatMap(program -> Stream.concat(Stream.of(program), program.descendants()))
+        List<ProcessHandle> handles = new ArrayList<>();
+        for (Started process : processes) {
+            handles.add(process.program());
+            handles.addAll(process.program().descendants().toList());
+            handles.addAll(orphans(process.child()));
+        }
+        return handles;
+    }
+
+    /// What an ended process has left in its [session][Command#detached]. Linux does not reuse the id of a session that has members.
+    private static List<ProcessHandle> orphans(Process leader) {
+        if (ProcessHandle.of(leader.pid()).isPresent()) {
+            return List.of();
+        }
+        return ProcessHandle.allProcesses()
+                .filter(it -> session(it.pid()) == leader.pid())
                 .toList();
+    }
+
+    /// -1 if it is unknown.
+    private static long session(long pid) {
+        try {
+            return Long.parseLong(stat(pid).split(" ", -1)[3]);
+        } catch (IOException e) {
+            return -1;
+        }
     }
 
     @Override
@@ -178,12 +199,15 @@ public abstract class LocalHost extends PublishedHost<List<LocalHost.Started>> {
         return started.containsKey(node) ? started(node).getFirst().life() : Life.DEAD;
     }
 
+    /// The fields of `/proc/PID/stat` after the name, which may contain anything: state, parent, group, session, and more.
+    private static String stat(long pid) throws IOException {
+        String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
+        return stat.substring(stat.lastIndexOf(')') + 2);
+    }
+
     private static char state(long pid) {
         try {
-            // The format is pid (name) state …, and the name may contain anything except the last
-            // parenthesis.
-            String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
-            return stat.charAt(stat.lastIndexOf(')') + 2);
+            return stat(pid).charAt(0);
         } catch (IOException e) {
             String answer = run("ps", "-o", "state=", "-p", Long.toString(pid)).strip();
             return answer.isEmpty() ? '?' : answer.charAt(0);
