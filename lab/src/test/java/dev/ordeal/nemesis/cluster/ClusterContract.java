@@ -72,7 +72,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// change it.
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-public abstract class ClusterContract {
+public abstract class ClusterContract extends NodeLifeContract {
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");
     private static final NodeId N3 = new NodeId("n3");
@@ -93,9 +93,6 @@ public abstract class ClusterContract {
     private final EventLoop loop = new EventLoop();
     private final List<Injection> struck = new ArrayList<>();
     private LiveCluster cluster;
-
-    /// Makes a cluster of the kind under test.
-    protected abstract LiveCluster create(ClusterSpec spec, Scheduler scheduler);
 
     /// The processes or containers of the cluster with this folder, from the operating system or the engine.
     protected abstract List<String> remains(Path directory);

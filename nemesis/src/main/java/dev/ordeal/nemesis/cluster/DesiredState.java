@@ -62,6 +62,11 @@ public record DesiredState(
         return of(injections);
     }
 
+    /// Whether some node is down, cut off from another, or unable to write.
+    boolean hindersStarts() {
+        return !(cut.isEmpty() && killed.isEmpty() && paused.isEmpty() && unwritable.isEmpty());
+    }
+
     public Life life(NodeId node) {
         return killed.contains(node)
                 ? Life.DEAD

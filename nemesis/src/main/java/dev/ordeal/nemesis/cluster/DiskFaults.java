@@ -64,21 +64,21 @@ record DiskFaults(
         }
         Set<NodeId> victims = new TreeSet<>(injection.nodes());
         victims.removeAll(failing(inForce, failure));
+        if (failure == DiskFailure.FULL) {
+            return workers.onEach(victims, disks::empty)
+                    .thenCompose(emptied ->
+                            workers.await(() -> Workers.forEach(victims, this::awaitReadyOrDead)))
+                    .thenCompose(known -> workers.onEach(victims, this::endExcuse));
+        }
         return workers.onEach(
                 victims,
                 victim -> {
-                    if (failure == DiskFailure.FULL) {
-                        makeRoom(victim);
-                    } else {
-                        lives.end(victim, disks::repair);
-                    }
-                    watch.of(victim).noExcuse(FAILS);
+                    lives.end(victim, disks::repair);
+                    endExcuse(victim);
                 });
     }
 
-    /// Gives the room on the disk back. The next change starts a node that ended without it.
-    private void makeRoom(NodeId node) {
-        disks.empty(node);
+    private void awaitReadyOrDead(NodeId node) {
         long deadline = System.nanoTime() + ROOM_WAIT.toNanos();
         while (host.life(node) == Life.RUNNING
                 && !lives.isReady(node)
@@ -86,9 +86,14 @@ record DiskFaults(
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(10_000_000);
         }
+    }
+
+    /// The next change starts a node that its disk has ended.
+    private void endExcuse(NodeId node) {
         if (host.life(node) == Life.DEAD) {
             lives.kill(node);
         }
+        watch.of(node).noExcuse(FAILS);
     }
 
     /// Flips bits on the disks of dead nodes. At most a minority of `all` may be lost for good.

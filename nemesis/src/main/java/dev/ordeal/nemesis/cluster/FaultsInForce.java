@@ -13,12 +13,14 @@ import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.WallClocks;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
@@ -28,9 +30,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The injections in force on real nodes. Whenever they change, every node and link is brought into the state that all of them require, so
 /// they may overlap in any order. Called on the scheduler's thread.
+///
+/// A strike waits for nodes that are coming back. Healing waits for nobody, because those nodes may need what it brings back.
 final class FaultsInForce {
     /// An election takes a second at most; the rest is for a loaded machine.
     private static final Administrator.Timeouts TIMEOUTS =
@@ -63,6 +68,15 @@ final class FaultsInForce {
     /// Whether the links of each flapping injection are down at the moment.
     private final Map<Injection.Impaired, AtomicBoolean> flapping = new LinkedHashMap<>();
 
+    /// The strikes that are not complete. Healing must not overtake them.
+    private final Map<Injection, CompletableFuture<Void>> striking = new LinkedHashMap<>();
+
+    /// The number of healings and starts under way.
+    private int recoveries;
+
+    /// What waits for their end, the oldest first.
+    private final Queue<CompletableFuture<Void>> turns = new ArrayDeque<>();
+
     /// Whether bits may have been flipped at any time. Then no members are removed, because too few working ones could remain.
     private boolean flips;
 
@@ -93,6 +107,32 @@ final class FaultsInForce {
     }
 
     CompletableFuture<Void> strike(Injection injection) {
+        CompletableFuture<Void> struck = afterRecovery(() -> inject(injection));
+        striking.put(injection, struck);
+        return struck.whenComplete((done, failure) -> striking.remove(injection, struck));
+    }
+
+    private <T> CompletableFuture<T> afterRecovery(Supplier<CompletableFuture<T>> next) {
+        if (recoveries == 0) {
+            return next.get();
+        }
+        CompletableFuture<Void> turn = new CompletableFuture<>();
+        turns.add(turn);
+        return turn.thenCompose(recovered -> next.get());
+    }
+
+    /// Lets strikes wait for this.
+    private CompletableFuture<Void> recovering(CompletableFuture<Void> recovery) {
+        recoveries++;
+        return recovery.whenComplete((done, failure) -> {
+            recoveries--;
+            while (recoveries == 0 && !turns.isEmpty()) {
+                turns.remove().complete(null);
+            }
+        });
+    }
+
+    private CompletableFuture<Void> inject(Injection injection) {
         boolean isNew = injections.add(injection);
         return switch (injection) {
             case Injection.PowerLoss(var victims) when isNew ->
@@ -136,17 +176,21 @@ final class FaultsInForce {
     }
 
     CompletableFuture<Void> heal(Injection injection) {
+        CompletableFuture<Void> struck = striking.remove(injection);
+        if (struck != null && !injections.contains(injection)) {
+            return struck.exceptionally(failure -> null).thenCompose(done -> heal(injection));
+        }
         injections.remove(injection);
         flapping.remove(injection);
         return switch (injection) {
             case Injection.DiskFailed failed ->
-                    diskFaults.heal(failed, injections).thenCompose(works -> change());
+                    recovering(diskFaults.heal(failed, injections).thenCompose(works -> change()));
             case Injection.Reconfigured reconfigured ->
                     change().thenCompose(done -> administrator.heal(reconfigured))
                             .thenCompose(done -> membersAreLeftAlone());
             case Injection.ClockSkew skewed when spec.clocks() ->
                     change().thenCompose(done -> onClocks(() -> clocks.heal(skewed)));
-            default -> change();
+            default -> recovering(change());
         };
     }
 
@@ -183,7 +227,8 @@ final class FaultsInForce {
         return change(() -> {});
     }
 
-    /// Brings every node and link into the state that the injections require, after this work.
+    /// Brings every node and link into the state that the injections require, after this work. Completes when the nodes that it starts
+    /// serve.
     CompletableFuture<Void> change(Workers.Task first) {
         List<NodeId> nodes = cluster.nodes();
         DesiredState desired = DesiredState.of(injections);
@@ -196,17 +241,43 @@ final class FaultsInForce {
                 cut.addAll(injection.links());
             }
         });
-        return workers.change(() -> {
-            first.run();
-            // Links first, because a node must find its links cut when it starts.
-            host.cut(cut);
-            host.impair(trouble);
-            diskFaults.disks().slowSyncs(slowSyncs);
-            lives.reach(nodes, desired);
-        });
+        return workers.changeWithResult(
+                        () -> {
+                            first.run();
+                            // Links first, because a node must find its links cut when it starts.
+                            host.cut(cut);
+                            host.impair(trouble);
+                            diskFaults.disks().slowSyncs(slowSyncs);
+                            return lives.reach(nodes, desired);
+                        })
+                .thenCompose(this::finishStarts);
     }
 
+    /// Waits for these nodes, and then gives them what is in force by then, such as a pause.
+    private CompletableFuture<Void> finishStarts(List<NodeLives.Start> starts) {
+        if (starts.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return recovering(
+                workers.await(() -> lives.awaitServing(starts))
+                        .thenCompose(serving -> reachLives())
+                        .thenCompose(this::finishStarts));
+    }
+
+    private CompletableFuture<List<NodeLives.Start>> reachLives() {
+        List<NodeId> nodes = cluster.nodes();
+        DesiredState desired = DesiredState.of(injections);
+        return workers.changeWithResult(() -> lives.reach(nodes, desired));
+    }
+
+    /// A node that is starting would look like a fault that was not lifted.
     CompletableFuture<ProbeResult> probe(Injection injection, boolean expectEffect) {
+        return expectEffect
+                ? probeNow(injection, true)
+                : afterRecovery(() -> probeNow(injection, false));
+    }
+
+    private CompletableFuture<ProbeResult> probeNow(Injection injection, boolean expectEffect) {
         LinkTrouble trouble = LinkTrouble.of(injections);
         DesiredState desired = DesiredState.expected(injections, injection, expectEffect);
         desired.killed().addAll(cluster.lost());

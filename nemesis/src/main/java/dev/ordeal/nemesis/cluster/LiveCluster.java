@@ -144,7 +144,7 @@ public final class LiveCluster implements Cluster {
                 throw new ClusterException(
                         spec.system().name() + ": each of " + left + " waits for another to start");
             }
-            lives.reach(next, DesiredState.of(List.of()));
+            lives.awaitServing(lives.reach(next, DesiredState.of(List.of())));
             ready.addAll(next);
             left.removeAll(next);
         }
@@ -276,10 +276,7 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public CompletableFuture<Void> lookAtNodes() {
-        return workers.ask(() -> {
-            watch.settle();
-            return null;
-        });
+        return workers.await(watch::settle);
     }
 
     @Override
@@ -288,7 +285,8 @@ public final class LiveCluster implements Cluster {
             return CompletableFuture.completedFuture(null);
         }
         List<NodeId> now = nodes();
-        return faults.change(() -> now.stream().filter(watch::hasEnded).forEach(lives::kill));
+        return faults.change(() -> now.stream().filter(watch::hasEnded).forEach(lives::kill))
+                .thenCompose(restarted -> workers.change(lives::awaitOverdue));
     }
 
     @Override

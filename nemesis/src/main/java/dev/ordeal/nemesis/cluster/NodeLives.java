@@ -11,17 +11,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/// Starts, pauses and ends the nodes of a live cluster, and waits until they serve. Blocks; calls about the same node never overlap.
+/// Starts, pauses and ends the nodes of a live cluster, and waits until they serve. Blocks. Changes of the same node never overlap;
+/// the wait for it may go on beside them.
 final class NodeLives {
     private static final Duration TELL_WAIT = Duration.ofSeconds(10);
 
-    /// How long a hindered node may take to serve, or twice the slowest start. Some systems serve only with a majority of their nodes.
+    /// How long a node is awaited while it is [hindered][#isHindered], or twice the slowest start.
     private static final Duration HINDERED_WAIT = Duration.ofSeconds(5);
 
     private final ClusterSpec spec;
@@ -38,7 +40,17 @@ final class NodeLives {
     /// The nodes that have served. If one ends while it starts again, the watch reports that, and the run goes on.
     private final Set<NodeId> served = ConcurrentHashMap.newKeySet();
 
+    /// The nodes that somebody waits for.
+    private final Map<NodeId, Start> starting = new ConcurrentHashMap<>();
+
+    /// The nodes that were hindered for so long that nobody waits for them any more.
+    private final Set<NodeId> overdue = ConcurrentHashMap.newKeySet();
+
     private final AtomicLong slowestStartNanos = new AtomicLong();
+    private volatile DesiredState desired = DesiredState.of(List.of());
+
+    /// A node was started or resumed at this time.
+    record Start(NodeId node, long nanos) {}
 
     NodeLives(ClusterSpec spec, NodeHost host, NodeWatch watch, Damage damage, NodeDisks disks) {
         this.spec = spec;
@@ -52,50 +64,58 @@ final class NodeLives {
         return driven.get(node) == Life.DEAD;
     }
 
-    void reach(List<NodeId> some, DesiredState desired) throws InterruptedException {
-        Workers.forEach(
-                some,
-                node -> {
-                    boolean hindered =
-                            desired.unwritable().contains(node)
-                                    || desired.cut().stream().anyMatch(link -> link.touches(node));
-                    reach(node, desired.life(node), hindered);
-                    reachTimeouts(node, desired.inElectionStorm().contains(node));
-                });
+    /// Brings nodes into a state, and waits for none. A node that is starting gets its pause and its time-outs in a later call.
+    ///
+    /// @return the starts, which the caller must [await][#awaitServing(List)]
+    List<Start> reach(List<NodeId> nodes, DesiredState state) throws InterruptedException {
+        desired = state;
+        return Workers.ofEach(nodes, this::reach).values().stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
-    /// @param hindered whether some links of the node are cut, or its disk takes no data
-    private void reach(NodeId node, Life wanted, boolean hindered) {
-        Life now = driven.getOrDefault(node, Life.DEAD);
-        if (now == wanted || damage.lost().contains(node)) {
-            return;
-        }
+    private Optional<Start> reach(NodeId node) {
+        Life current = driven.getOrDefault(node, Life.DEAD);
+        Life wanted = desired.life(node);
         if (wanted == Life.DEAD) {
-            end(node, host::kill);
-            return;
+            kill(node);
+            return Optional.empty();
         }
-        if (now == Life.DEAD) {
+        if (starting.containsKey(node) || damage.lost().contains(node)) {
+            return Optional.empty();
+        }
+        if (current == Life.DEAD) {
             inElectionStorm.remove(node);
             watch.of(node).starting();
             host.start(node);
             watch.of(node).started();
-            driven.put(node, Life.RUNNING);
-            awaitServing(node, hindered);
-            if (damage.lost().contains(node)) {
-                driven.put(node, Life.DEAD);
-                return;
-            }
-            damage.read(node);
+            return Optional.of(noteStart(node));
         }
-        if (now == Life.PAUSED) {
+        if (current == Life.PAUSED && wanted == Life.RUNNING) {
             host.resume(node);
-            driven.put(node, Life.RUNNING);
-            awaitServing(node, hindered);
+            return Optional.of(noteStart(node));
         }
-        if (wanted == Life.PAUSED) {
+        if (current == Life.RUNNING && wanted == Life.PAUSED) {
             host.pause(node);
             driven.put(node, Life.PAUSED);
         }
+        reachTimeouts(node, desired.inElectionStorm().contains(node));
+        return Optional.empty();
+    }
+
+    private Start noteStart(NodeId node) {
+        Start start = new Start(node, System.nanoTime());
+        driven.put(node, Life.RUNNING);
+        overdue.remove(node);
+        starting.put(node, start);
+        return start;
+    }
+
+    /// Waits again for the running nodes that did not serve while they were hindered.
+    void awaitOverdue() throws InterruptedException {
+        List<NodeId> running =
+                overdue.stream().filter(node -> driven.get(node) == Life.RUNNING).toList();
+        awaitServing(running.stream().map(this::noteStart).toList());
     }
 
     /// Only for running nodes; others are set when they start.
@@ -126,35 +146,58 @@ final class NodeLives {
         }
     }
 
-    /// Waits until the node is ready, or is lost, or for [#HINDERED_WAIT] if it is hindered.
-    private void awaitServing(NodeId node, boolean hindered) {
-        long began = System.nanoTime();
+    /// Waits until each node is ready or has ended, or for [#HINDERED_WAIT] if it is hindered.
+    void awaitServing(List<Start> starts) throws InterruptedException {
+        Map<NodeId, Start> byNode = new TreeMap<>();
+        starts.forEach(start -> byNode.put(start.node, start));
+        Workers.forEach(
+                byNode.keySet(),
+                node -> {
+                    Start start = Objects.requireNonNull(byNode.get(node));
+                    try {
+                        awaitServing(start);
+                    } finally {
+                        starting.remove(node, start);
+                    }
+                });
+    }
+
+    private void awaitServing(Start start) {
+        NodeId node = start.node;
+        boolean wasHindered = false;
         StartPatience patience = patience(List.of(node));
         while (true) {
-            long waited = System.nanoTime() - began;
+            long waited = System.nanoTime() - start.nanos;
             Optional<String> whyNot = whyNotReady(node);
+            boolean isDead = whyNot.isPresent() && host.life(node) == Life.DEAD;
+            if (!start.equals(starting.get(node))) {
+                return; // A change has ended it.
+            }
             if (whyNot.isEmpty()) {
-                slowestStartNanos.accumulateAndGet(waited, Math::max);
+                if (!wasHindered) {
+                    slowestStartNanos.accumulateAndGet(waited, Math::max);
+                }
                 served.add(node);
+                damage.read(node);
                 return;
             }
             if (Thread.currentThread().isInterrupted()) {
                 throw new CancellationException("closed while " + node + " was starting");
             }
-            if (host.life(node) == Life.DEAD) {
-                String lastWords = watch.of(node).lastWords();
-                if (damage.explains(node, lastWords)
-                        || disks.isUnwritable(node)
-                        || served.contains(node)) {
-                    return;
-                }
-                throw new ClusterException(node + " ended while starting: " + lastWords);
-            }
-            if (hindered
-                    && waited > Math.max(HINDERED_WAIT.toNanos(), 2 * slowestStartNanos.get())) {
+            if (isDead) {
+                noteEndWhileStarting(node);
                 return;
             }
-            if (patience.isOver(System.nanoTime())) {
+            if (isHindered(node)) {
+                wasHindered = true;
+                patience = null;
+                if (waited > Math.max(HINDERED_WAIT.toNanos(), 2 * slowestStartNanos.get())) {
+                    overdue.add(node);
+                    return;
+                }
+            } else if (patience == null) {
+                patience = patience(List.of(node));
+            } else if (patience.isOver(System.nanoTime())) {
                 throw new ClusterException(
                         "%s does not serve at %s, where clients connect, %s s after it was started: %s; %s"
                                 .formatted(
@@ -168,6 +211,21 @@ final class NodeLives {
         }
     }
 
+    /// Whether the node may be waiting for something that a fault withholds. Some systems serve only with most or all of their nodes.
+    private boolean isHindered(NodeId node) {
+        return desired.hindersStarts()
+                || (served.contains(node) && driven.keySet().stream().anyMatch(watch::hasEnded));
+    }
+
+    private void noteEndWhileStarting(NodeId node) {
+        String lastWords = watch.of(node).lastWords();
+        if (damage.explains(node, lastWords)) {
+            driven.put(node, Life.DEAD);
+        } else if (!disks.isUnwritable(node) && !served.contains(node)) {
+            throw new ClusterException(node + " ended while starting: " + lastWords);
+        }
+    }
+
     StartPatience patience(List<NodeId> starting) {
         return new StartPatience(
                 spec.startTimeout(),
@@ -176,12 +234,15 @@ final class NodeLives {
     }
 
     void kill(NodeId node) {
-        reach(node, Life.DEAD, false);
+        if (!isDown(node)) {
+            end(node, host::kill);
+        }
     }
 
     /// Ends a node in this way, unless it is lost already. The next change starts it, if it shall run.
     void end(NodeId node, Consumer<NodeId> how) {
         if (driven.containsKey(node) && !damage.lost().contains(node)) {
+            starting.remove(node);
             watch.of(node).ending();
             how.accept(node);
             driven.put(node, Life.DEAD);

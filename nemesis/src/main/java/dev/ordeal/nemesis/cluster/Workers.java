@@ -36,6 +36,15 @@ final class Workers implements AutoCloseable {
         return run(changes, work);
     }
 
+    <T> CompletableFuture<T> changeWithResult(Callable<T> work) {
+        return on(changes, work);
+    }
+
+    /// Waits for something beside the changes, so that they go on.
+    CompletableFuture<Void> await(Task wait) {
+        return run(questions, wait);
+    }
+
     CompletableFuture<Void> run(ExecutorService threads, Task work) {
         return on(
                 threads,
