@@ -26,13 +26,7 @@ final class JavaProgramWithStreams extends SimulatedProcess {
         File errors = builder.redirectError().file();
         own = errors == null ? Path.of(process.name) : errors.toPath().resolveSibling(process.name);
         process.keepsFilesIn(own, folder.toPath());
-        process.surroundings.output(
-                out::add,
-                line -> {
-                    if (errors != null) {
-                        Program.append(errors.toPath(), line + "\n");
-                    }
-                });
+        process.surroundings.output(out::add, errors(builder));
         process.surroundings.input(in);
         JavaProgram.run(process, command, environment);
     }
@@ -55,7 +49,7 @@ final class JavaProgramWithStreams extends SimulatedProcess {
     @Override
     public void destroy() {
         if (!process.isOver()) {
-            VirtualHost.simulation().world.crash(process);
+            world.crash(process);
         }
         ChangedFiles.write(process, own);
         out.end();

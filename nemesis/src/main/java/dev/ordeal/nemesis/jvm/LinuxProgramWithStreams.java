@@ -2,9 +2,6 @@ package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.virtual.kernel.LinuxProgram;
 import dev.ordeal.virtual.world.Equipment;
-import dev.ordeal.virtual.world.Node;
-import dev.ordeal.virtual.world.Timers;
-import dev.ordeal.virtual.world.World;
 import java.io.File;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -15,7 +12,6 @@ import java.util.TreeMap;
 
 /// A program in any language that the tool starts and speaks to in virtual time, such as a client. It has a machine of its own.
 final class LinuxProgramWithStreams extends SimulatedProcess {
-    private final World world = VirtualHost.simulation().world;
     private final LinuxProgram program;
 
     private final OutputStream in =
@@ -38,17 +34,8 @@ final class LinuxProgramWithStreams extends SimulatedProcess {
 
     LinuxProgramWithStreams(ProcessBuilder builder, String name) {
         File here = Objects.requireNonNullElse(builder.directory(), new File("."));
-        File log = builder.redirectError().file();
-        // What it prints arrives as something that happens to the process that reads it.
-        Node reader = Objects.requireNonNull(world.scheduler.acting(), "outside of a step");
         LinuxProgram.Printed printed =
-                new LinuxProgram.Printed(
-                        line -> happens(reader, () -> out.add(line)),
-                        line -> {
-                            if (log != null) {
-                                happens(reader, () -> Program.append(log.toPath(), line + "\n"));
-                            }
-                        });
+                new LinuxProgram.Printed(line -> inParent(() -> out.add(line)), errors(builder));
         Path folder = Path.of("programs", name).toAbsolutePath();
         program =
                 new Machine(
@@ -71,10 +58,6 @@ final class LinuxProgramWithStreams extends SimulatedProcess {
         Map<String, String> environment = Variables.withoutSession(System.getenv());
         environment.putAll(added);
         return environment;
-    }
-
-    private void happens(Node reader, Runnable what) {
-        Timers.Timer unused = world.after(reader, 0, what);
     }
 
     @Override

@@ -1,11 +1,36 @@
 package dev.ordeal.nemesis.jvm;
 
+import dev.ordeal.virtual.world.Node;
+import dev.ordeal.virtual.world.Timers;
+import dev.ordeal.virtual.world.World;
+import java.io.File;
 import java.io.InputStream;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// A program in virtual time, for code that started it as a process. What it writes besides its answers goes to its log.
 abstract class SimulatedProcess extends Process {
     final Pipe out = new Pipe();
+
+    final World world = VirtualHost.simulation().world;
+
+    /// The process that has started it.
+    private final Node parent =
+            Objects.requireNonNull(world.scheduler.acting(), "outside of a step");
+
+    /// Lets the parent take what the program prints. The program's machine has other files.
+    final void inParent(Runnable task) {
+        Timers.Timer unused = world.after(parent, 0, task);
+    }
+
+    /// Takes the lines of its standard error.
+    final Consumer<String> errors(ProcessBuilder builder) {
+        File log = builder.redirectError().file();
+        return log == null
+                ? line -> {}
+                : line -> inParent(() -> Program.append(log.toPath(), line + "\n"));
+    }
 
     abstract boolean isOver();
 
