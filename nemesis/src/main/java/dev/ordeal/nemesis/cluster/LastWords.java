@@ -12,12 +12,14 @@ final class LastWords {
     private static final Pattern ERROR =
             Pattern.compile(
                     "\\b(ERROR|SEVERE|CRITICAL)\\b|\\blevel\"?[=:] ?\"?(error|fatal|panic)\\b"
+                            + "|\\[(?i:err|error|crit|critical|emerg|fatal|ftl)]|^[EF]\\d{4} |\"s\":\"[EF]\""
                             + "|^[Ee]rror\\b|^Traceback \\(");
 
     private static final Pattern EXCEPTION =
             Pattern.compile("^[\\w$.]*(Exception|Error|Throwable)(: |$)");
     private static final Pattern FAREWELL =
-            Pattern.compile("(?i)\\b(exiting|shutting down|shut down|shutdown|stopped)\\b");
+            Pattern.compile(
+                    "(?i)\\b(exiting|shutting down|shut down|shutdown|stopped|exit code)\\b");
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
     private static final String CAUSED_BY = "Caused by: ";
     private static final String TRACEBACK = "Traceback (";
@@ -94,7 +96,7 @@ final class LastWords {
         int end = start + 1;
         for (; end < lines.size(); end++) {
             String line = lines.get(end);
-            if (line.isBlank() || Character.isWhitespace(line.charAt(0))) {
+            if (NodeLog.isContinuation(line)) {
                 continue;
             }
             if (line.startsWith(TRACEBACK) && end == start + 1 && isError(start)) {
@@ -117,7 +119,7 @@ final class LastWords {
         String head = lines.get(start).strip();
         String cause = "";
         for (String line : lines.subList(start + 1, end)) {
-            if (!line.isBlank() && !Character.isWhitespace(line.charAt(0))) {
+            if (!NodeLog.isContinuation(line)) {
                 cause = line.startsWith(CAUSED_BY) ? line.substring(CAUSED_BY.length()) : line;
             }
         }

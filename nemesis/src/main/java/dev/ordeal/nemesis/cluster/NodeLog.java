@@ -19,6 +19,11 @@ import java.util.stream.IntStream;
 final class NodeLog {
     private static final Pattern USAGE = Pattern.compile("(?i)usage\\b.*");
 
+    /// A date, a time or a level behind spaces: some programs indent their whole log.
+    private static final Pattern INDENTED_ENTRY =
+            Pattern.compile(
+                    "\\s+\\[?(\\d{4}[-/]\\d\\d[-/]|\\d\\d:\\d\\d:\\d\\d|(TRACE|DEBUG|INFO|WARN|WARNING|ERR|ERROR|FATAL)\\b)");
+
     /// Of a longer piece only the end is read.
     private static final int MAX_BYTES = 8 << 20;
 
@@ -79,12 +84,17 @@ final class NodeLog {
         return log.resolveSibling(log.getFileName() + ".times");
     }
 
+    /// Whether a line belongs to the one before it, as a frame of a stack trace does.
+    static boolean isContinuation(String line) {
+        return line.isBlank()
+                || (Character.isWhitespace(line.charAt(0))
+                        && !INDENTED_ENTRY.matcher(line).lookingAt());
+    }
+
     /// The last line that is not part of a stack trace, nor of the help that a program prints after it has refused its flags.
     static String lastLine(List<String> lines) {
         List<String> told =
-                lines.stream()
-                        .filter(line -> !line.isBlank() && !Character.isWhitespace(line.charAt(0)))
-                        .toList();
+                lines.stream().filter(line -> !isContinuation(line)).map(String::strip).toList();
         int last = told.size() - 1;
         while (last > 0 && told.get(last).startsWith("-")) {
             last--;

@@ -36,6 +36,10 @@ final class NodeWatch implements AutoCloseable {
     /// So many lines are kept, because a trace of all threads may stand between the reason of an end and the end.
     private static final int MAX_LINES = 10_000;
 
+    /// Virtual time begins its own lines in a log with this, such as those about a call that it refused.
+    private static final String REMARK = "ordeal: ";
+
+    private static final int MAX_REMARKS = 3;
     private static final int MAX_LENGTH = 500;
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
@@ -115,6 +119,7 @@ final class NodeWatch implements AutoCloseable {
         private final NodeLog log;
         private NodeLog asserted;
         private final List<String> life = new ArrayList<>();
+        private final List<String> remarks = new ArrayList<>();
         private final Set<String> reported = new HashSet<>();
 
         /// A failure in the log, which is the reason for an end if one follows soon.
@@ -154,6 +159,7 @@ final class NodeWatch implements AutoCloseable {
         synchronized void starting() {
             look(true);
             life.clear();
+            remarks.clear();
             excuses.remove(NOT_BEGUN);
             // The program begins the file anew.
             Path file = asserted.file();
@@ -181,8 +187,20 @@ final class NodeWatch implements AutoCloseable {
             String words =
                     reason.isEmpty()
                             ? "it wrote nothing to its log"
-                            : reason + " (" + log.file() + ")";
+                            : withRemarks(reason) + " (" + log.file() + ")";
             return host.exit(node) + ", " + words;
+        }
+
+        /// Adds the last things that virtual time refused since the node's start: the failure may be ours.
+        private String withRemarks(String reason) {
+            List<String> others = remarks.stream().filter(it -> !reason.contains(it)).toList();
+            List<String> last =
+                    others.subList(Math.max(0, others.size() - MAX_REMARKS), others.size());
+            return last.isEmpty()
+                    ? reason
+                    : reason
+                            + "; perhaps because of a limit of virtual time: "
+                            + String.join("; ", last);
         }
 
         synchronized boolean isUnclear() {
@@ -241,6 +259,9 @@ final class NodeWatch implements AutoCloseable {
                 boolean fits = spaced.length() <= MAX_LENGTH;
                 String shown = fits ? spaced : spaced.substring(0, MAX_LENGTH) + "…";
                 life.add(shown);
+                if (shown.startsWith(REMARK)) {
+                    remarks.add(shown.substring(REMARK.length()));
+                }
                 assertions.logged(line);
                 boolean fails = failures.matcher(line).find() && !allowed.matcher(line).find();
                 if (fails && pending.isEmpty()) {
@@ -293,7 +314,8 @@ final class NodeWatch implements AutoCloseable {
             String excuse = permitted ? "allowed" : String.join(", ", excuses);
             List<String> lines = NodeLog.around(life, reason);
             long now = System.nanoTime();
-            listener.accept(new NodeFailed(now, node.name(), exit, reason, lines, excuse));
+            listener.accept(
+                    new NodeFailed(now, node.name(), exit, withRemarks(reason), lines, excuse));
         }
     }
 }

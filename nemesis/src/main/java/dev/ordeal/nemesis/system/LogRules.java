@@ -12,6 +12,14 @@ import java.util.stream.Stream;
 ///
 /// @param expected what some line of some run must have, or the runs do not test what they should
 public record LogRules(List<String> failures, List<String> allowed, List<String> expected) {
+    /// The error as it is reported, and not its name in the middle of a sentence.
+    private static final String NO_MEMORY =
+            "out of memory\\b|(?<=\\.)OutOfMemoryError\\b|(?<! on )OutOfMemoryError(?::|$| thrown)";
+
+    /// The beginning of a clause about what has not happened: "may run", "to avoid an".
+    private static final String ADVICE =
+            "\\b(?:may|might|can|could|would|if|in case|avoid|prevent|risk) (?!not? )[a-z ]{0,24}(?:java\\.lang\\.)?";
+
     /// What runtimes and libraries write when a program fails: Go, Rust, Java, C. PostgreSQL, whose levels are followed by two spaces, ends
     /// only a connection with FATAL, and itself with PANIC.
     public static final LogRules USUAL =
@@ -22,8 +30,7 @@ public record LogRules(List<String> failures, List<String> allowed, List<String>
                             "panicked at",
                             "/\\bFATAL\\b(?!:  )|\\bPANIC:  /",
                             "Exception in thread",
-                            // Not a warning that speaks of the error in the middle of a sentence.
-                            "/(?i)\\bout of memory\\b|\\.OutOfMemoryError\\b|\\bOutOfMemoryError(:|$| thrown)/",
+                            "/(?i)\\b(?=" + NO_MEMORY + ")(?<!" + ADVICE + ")/",
                             "AddressSanitizer"),
                     List.of());
 

@@ -75,6 +75,22 @@ final class LastWordsTest {
     }
 
     @Test
+    void anIndentedLogIsNoStackTrace() {
+        String banner = "==> Starting agent...\n      Version: 'v1'\n\n";
+        String error = "2030-01-01T00:00:07.1Z [ERROR] agent: no node ID";
+
+        assertThat(reason(banner + "    " + error + "\n    00:00:07 [INFO] Exit code: code=1\n"))
+                .isEqualTo(error);
+        assertThat(reason(banner + " WARN no data\n")).isEqualTo("WARN no data");
+    }
+
+    @Test
+    void otherLibrariesMarkErrorsInOtherWays() {
+        assertThat(List.of("12:00 [error] torn", "[7] [FTL] torn", "F0102 12:00 torn"))
+                .allMatch(error -> reason(error + "\nserver stopped\n").equals(error));
+    }
+
+    @Test
     void anEmptyLogHasNoReason() {
         assertThat(reason("")).isEmpty();
     }

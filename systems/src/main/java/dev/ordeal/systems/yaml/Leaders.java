@@ -43,6 +43,10 @@ final class Leaders {
                     "(?i)\\b(false|no|not|none|null|unknown|follower|candidate|learner|observer|replica|secondary"
                             + "|standby|slave|backup)\\b");
 
+    /// An empty value as programs print it: `""`, `[]`, `-`, `<nil>`.
+    private static final Pattern EMPTY =
+            Pattern.compile("[\\p{Punct}\\s]*(nil|undefined)?\\p{Punct}*");
+
     private static final Pattern ADDRESS = Pattern.compile("[\\w.-]+:\\d+|\\[[0-9a-f:]+]:\\d+");
 
     /// The fields of a JSON object that say who leads, by their names without dashes and in small letters.
@@ -53,6 +57,9 @@ final class Leaders {
     private final Map<NodeId, SortedMap<String, Address>> inside = new ConcurrentHashMap<>();
     private final AtomicLong elections = new AtomicLong();
     private final Map<NodeId, Long> since = new ConcurrentHashMap<>();
+
+    /// Whether a leader has answered with a text. Until then the status or the exit code alone counts as yes.
+    private volatile boolean answersWithText;
 
     /// @param list asks the leader; its answer contains the names or the addresses of all members
     /// @param transfer the command that makes a member the leader; empty: there is none
@@ -96,17 +103,23 @@ final class Leaders {
     /// Reads the text of the answer yes. Without more, the node leads; but a text may also name the leader.
     NodeStatus read(String answer, Placement node) {
         String text = answer.strip();
+        if (text.isEmpty()) {
+            return NodeStatus.of(node.id(), !answersWithText, 0, 0);
+        }
         if (!text.startsWith("{")) {
-            return NodeStatus.of(node.id(), leads(text, node), 0, 0);
+            boolean leads = leads(text, node);
+            if (leads) {
+                answersWithText = true;
+            }
+            return NodeStatus.of(node.id(), leads, 0, 0);
         }
         try {
             JsonNode json = JSON.readTree(text);
             for (String name : FIELDS) {
                 JsonNode value = field(json, name);
                 if (!value.isMissingNode()) {
-                    // An empty name is not the answer yes: nobody leads.
                     String said = value.isValueNode() ? value.asText() : value.toString();
-                    boolean leads = !said.isBlank() && leads(said, node);
+                    boolean leads = leads(said, node);
                     return NodeStatus.of(node.id(), leads, field(json, "term").asLong(), 0);
                 }
             }
@@ -137,7 +150,9 @@ final class Leaders {
             return named.contains(node.id());
         }
         // Followers may know the leader's address only through a proxy.
-        return !ADDRESS.matcher(text).find() && !NO.matcher(text).find();
+        return !ADDRESS.matcher(text).find()
+                && !EMPTY.matcher(text).matches()
+                && !NO.matcher(text).find();
     }
 
     /// The nodes whose names or addresses are in a text.

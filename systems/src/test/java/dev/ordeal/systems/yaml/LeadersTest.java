@@ -48,6 +48,10 @@ final class LeadersTest {
                 "I am the leader                       | true  | 0",
                 "http://10.0.0.2:8002/                 | true  | 0",
                 "'\"10.0.0.2:7002\"'                   | true  | 0",
+                "'\"\"'                                | false | 0",
+                "[]                                    | false | 0",
+                "<nil>                                 | false | 0",
+                "{\"leader\": {}}                      | false | 0",
                 "n1                                    | false | 0",
                 "10.0.0.9:7002                         | false | 0",
                 "false                                 | false | 0",
@@ -64,6 +68,17 @@ final class LeadersTest {
     void anAnswerSaysWhetherTheNodeLeads(String answer, boolean leads, long term) {
         Placement n2 = TemplateTest.placement();
         assertThat(leaders().read(answer, n2)).isEqualTo(NodeStatus.of(n2.id(), leads, term, 0));
+    }
+
+    @Test
+    void noTextMeansNobodyWhereLeadersNameThemselves() {
+        Placement n2 = TemplateTest.placement();
+        Leaders leaders = leaders();
+
+        assertThat(leaders.read("false", n2).leads()).isFalse();
+        assertThat(leaders.read("", n2).leads()).isTrue();
+        assertThat(leaders.read("n2", n2).leads()).isTrue();
+        assertThat(leaders.read("\n", n2).leads()).isFalse();
     }
 
     @Test
