@@ -11,7 +11,7 @@ import java.util.List;
 
 /// Runs a program in a JVM that has done nothing before. The result is what it printed, and its exit code in the last line.
 public final class NewJvm {
-    /// The class path of users. With that of the tests, a seed in virtual time can give another run.
+    /// The class path of users.
     public static final Path ORDEAL_JAR = Path.of("target", "ordeal.jar").toAbsolutePath();
 
     private NewJvm() {}

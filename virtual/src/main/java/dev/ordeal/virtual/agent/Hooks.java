@@ -3,6 +3,7 @@ package dev.ordeal.virtual.agent;
 import java.lang.ref.Cleaner;
 import java.lang.ref.ReferenceQueue;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
@@ -91,22 +92,28 @@ public final class Hooks {
         return isInitializing() ? sim.nextHiddenThread++ : sim.nextThread++;
     }
 
+    /// Where new generators get their seeds.
+    private static SplittableRandom chance() {
+        Simulation sim = Simulation.inside();
+        return isInitializing() ? sim.hiddenRandom : sim.node().random;
+    }
+
     public static double random() {
         Simulation sim = Simulation.inside();
         return sim == null ? Math.random() : sim.node().random.nextDouble();
     }
 
     public static long seedUniquifier() {
-        return Simulation.inside().node().random.nextLong();
+        return chance().nextLong();
     }
 
     public static void nextBytes(Object secureRandom, Object bytes) {
-        Simulation.inside().node().random.nextBytes((byte[]) bytes);
+        chance().nextBytes((byte[]) bytes);
     }
 
     public static long seed(AtomicLong seeder, long increment) {
         Simulation sim = Simulation.inside();
-        return sim == null ? seeder.getAndAdd(increment) : sim.node().random.nextLong();
+        return sim == null ? seeder.getAndAdd(increment) : chance().nextLong();
     }
 
     /// Depends on the thread only: the JDK draws numbers when it initializes a class, which happens once in a JVM, and no run may differ by it.

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Simulation {
     private static final int FREE_LOOKS = 100;
 
+    private static final int OBSERVERS_LOOKS = 100_000;
     private static final int MOST_TRIES = 8;
 
     private static final LeftOvers LEFT_OVERS = new LeftOvers();
@@ -59,6 +61,14 @@ public final class Simulation {
     private BiConsumer<VirtualNode, String> console = (node, line) -> {};
     private long askedIn;
     private int asked;
+
+    /// The last step with a look at the clock, and how often an observer looked in it.
+    private long observedIn;
+
+    private long observed;
+
+    /// For what the JDK draws only once in a JVM.
+    final SplittableRandom hiddenRandom = new SplittableRandom(0);
 
     /// One access to shared memory in this many gives up the processor, where `-Dordeal.virtual.points=true`.
     public int preemption = 10;
@@ -136,14 +146,25 @@ public final class Simulation {
                 : world.nanos() + millis * 1_000_000;
     }
 
-    /// A look at the clock takes a moment, so loops that wait for a time end.
+    /// A look at the clock takes a moment, so loops that wait for a time end. That of an [observer][VirtualNode#makeObserver] does so only
+    /// in such a loop.
+    private void lookAtClock() {
+        if (observedIn != world.scheduler.steps()) {
+            observedIn = world.scheduler.steps();
+            observed = 0;
+        }
+        if (!node().isObserver || ++observed > OBSERVERS_LOOKS) {
+            world.scheduler.works(20);
+        }
+    }
+
     long monotonicNanos() {
-        world.scheduler.works(20);
+        lookAtClock();
         return world.nanos();
     }
 
     long wallNanos() {
-        world.scheduler.works(20);
+        lookAtClock();
         return standingWallNanos();
     }
 

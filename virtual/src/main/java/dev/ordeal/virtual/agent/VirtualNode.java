@@ -50,6 +50,8 @@ public final class VirtualNode extends Node implements Executor {
 
     private List<String> sharedClasses = List.of();
 
+    boolean isObserver;
+
     /// Whether it runs a program, which ends with its last thread. Threads that a test starts are none.
     private boolean isProgram;
 
@@ -105,6 +107,12 @@ public final class VirtualNode extends Node implements Executor {
     /// nothing that changes a run.
     public void shares(List<String> packages) {
         sharedClasses = packages.stream().map(each -> each + ".").toList();
+    }
+
+    /// Lets its looks at the clock take no time. Their number depends on its class path, and on which [shared][#shares] classes an earlier
+    /// run has initialized. Neither may change the run of the others.
+    public void makeObserver() {
+        isObserver = true;
     }
 
     /// Starts the main method of a program in a class loader of its own, so its static state is its own too.

@@ -60,6 +60,7 @@ final class SimulatedJvmMain {
             VirtualNode ordeal = simulation.node("ordeal");
             ordeal.surroundings.output(log::println, log::println);
             ordeal.shares(JSON);
+            ordeal.makeObserver();
             ordeal.main(ChildJvm.classPath(), InsideRun.class.getName(), request[1]);
             try {
                 simulation.run(LONGEST.toNanos());
