@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param stopOnViolation whether the load had to end at the first violation that was seen
 /// @param originNanos the monotonic clock (`System.nanoTime()`) at time 0 of the history; the nodes' streams use the same clock
 /// @param startedAt ISO 8601, with the offset from UTC
-/// @param reservations sentences on what the system's maintainers do not promise under these faults; old records have none
+/// @param reservations sentences to read with the verdict, such as what the system's maintainers do not promise; old records have none
 /// @param ofSearch whether this run is one of a search with several seeds, which needs each kind of fault only once over all of them
 public record RunFacts(
         String workload,

@@ -90,6 +90,7 @@ final class PageData {
 
     private List<String> notes() {
         List<String> notes = new ArrayList<>(run.notes());
+        run.facts().map(RunFacts::reservations).ifPresent(notes::addAll);
         String planted =
                 "The bug \"%s\" was planted in the nodes of this run: a violation is expected.";
         run.facts().map(RunFacts::bug).map(planted::formatted).ifPresent(notes::add);

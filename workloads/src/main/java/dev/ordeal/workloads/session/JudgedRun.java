@@ -57,8 +57,19 @@ public record JudgedRun(
             NodeLogs logs = new NodeLogs(directory, facts.originNanos(), run.history());
             judgement = logs.explain(judgement);
         }
+        return reported(directory, run, judgement, page);
+    }
+
+    /// Writes the reports again, with the notes that the record has now.
+    JudgedRun reportedAgain(RunDirectory directory) {
+        return reported(directory, record(directory), judgement, null);
+    }
+
+    private static JudgedRun reported(
+            RunDirectory directory, RunRecord run, Judgement judgement, @Nullable Path page) {
         // Clear the interrupt that stopped the judge, because file operations would fail with it.
         Thread.interrupted();
+        RunFacts facts = directory.facts();
         ReportedRun reported =
                 ReportedRun.in(directory, facts, run.history(), run.nodes(), judgement);
         Reports.write(directory, facts, reported);

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.session;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.HistoryWriter;
+import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
@@ -34,6 +35,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,9 @@ public final class Session {
                     .withTime(Duration.ofSeconds(2))
                     .withExplainTime(Duration.ofSeconds(1));
 
+    private static final String NOT_REPEATED =
+            "this violation was not yet repeated in a new process. To confirm it: ";
+
     private final Scenario scenario;
     private final OffsetDateTime at;
     private final RunDirectory directory;
@@ -63,8 +68,8 @@ public final class Session {
     private List<String> allowed = List.of();
     private boolean ofSearch;
 
-    /// Whether the cluster can carry out the run, so that there is a record.
-    private boolean adapted;
+    /// The part of the scenario that the cluster carries out; null: there is no record.
+    private @Nullable Scenario adapted;
 
     /// The run in a simulated JVM; null: it was not in one, or did not end.
     private @Nullable RepeatedRun inJvm;
@@ -206,7 +211,7 @@ public final class Session {
             listRun();
             return judged;
         } catch (RuntimeException e) {
-            if (adapted) {
+            if (adapted != null) {
                 LoggerFactory.getLogger(Session.class).error("the run failed", e);
                 RecordDigests.failed(directory, Failure.inOneLine(e));
                 listRun();
@@ -259,7 +264,7 @@ public final class Session {
     /// The part of the scenario that the cluster can carry out. The record must expect only the faults that it can inject.
     private Scenario adapt(Adaptation adaptation, Cluster nodes, long originNanos) {
         Scenario possible = adaptation.to(scenario, nodes);
-        adapted = true;
+        adapted = possible;
         directory.write(facts(possible.spec(), originNanos));
         Folders.write(directory.plan(), PlanJson.write(possible));
         CheckPrograms.write(directory, possible.spec().checkPrograms());
@@ -296,7 +301,7 @@ public final class Session {
             } else {
                 jvm.release();
             }
-            noteChangedFiles(possible.spec());
+            writeNotes(List.of());
             return new RepeatedRun(possible, startTimeout, outcome, isNew);
         } catch (ClusterException e) {
             if (endWith(null)) {
@@ -313,26 +318,52 @@ public final class Session {
         }
     }
 
-    private void noteChangedFiles(RunSpec spec) {
-        ChangedFiles.sentence(directory.nodes())
-                .ifPresent(sentence -> {
-                    List<String> all = new ArrayList<>(reservations(spec));
-                    all.add(sentence);
-                    directory.write(facts(spec, checks(spec), 0, at, repeat, all));
-                });
+    /// Gives the record of a run in virtual time its usual notes, and these.
+    private void writeNotes(List<String> more) {
+        Scenario possible = Objects.requireNonNull(adapted);
+        List<String> sentences = new ArrayList<>(reservations(possible.spec()));
+        ChangedFiles.sentence(directory.nodes()).ifPresent(sentences::add);
+        sentences.addAll(more);
+        directory.write(facts(possible.spec(), 0, sentences));
     }
 
-    /// A violation in virtual time counts only if the same seed gives it again: otherwise something decided that no seed does.
+    private JudgedRun noted(JudgedRun judged, List<String> sentences) {
+        writeNotes(sentences);
+        RecordDigests.write(directory);
+        return judged.reportedAgain(directory);
+    }
+
+    /// A violation in virtual time counts only if the same seed gives it again: otherwise something decided that no seed does. Until
+    /// then its record says so, however this process ends.
     private JudgedRun confirmed(JudgedRun judged) {
         if (!isViolated(judged) || !scenario.spec().cluster().isVirtual()) {
             return judged;
         }
-        Optional<String> doubt = doubt(judged);
-        if (doubt.isEmpty()) {
-            return judged;
+        RepeatedRun run = endWith(null) ? null : inJvm;
+        if (run != null) {
+            String sentence = Printable.line(judged.judgement().verdict().sentence());
+            notes.accept(
+                    "seed %s: found, repeating it: %s".formatted(scenario.spec().seed(), sentence));
         }
-        RepeatedRun run = inJvm;
-        if (run != null && !run.isInNewJvm() && !endWith(null)) {
+        String replay = Program.command("replay", directory.plan());
+        JudgedRun unrepeated = noted(judged, List.of(NOT_REPEATED + replay));
+        if (run == null) {
+            return unrepeated;
+        }
+        Optional<String> doubt;
+        try {
+            doubt = run.difference(directory, this::newJvm);
+        } catch (ClusterException e) {
+            if (endWith(null)) {
+                return unrepeated;
+            }
+            throw e;
+        }
+        if (doubt.isEmpty()) {
+            return noted(judged, List.of());
+        }
+        writeNotes(List.of());
+        if (!run.isInNewJvm() && !endWith(null)) {
             // Earlier runs in the JVM decided, which no seed repeats: a run in a new one may.
             inJvm = runIn(SimulatedJvm.start(options()), run.scenario());
             RecordDigests.write(directory);
@@ -347,21 +378,6 @@ public final class Session {
 
     private static boolean isViolated(JudgedRun judged) {
         return judged.exitCode() == ExitCode.VIOLATED.number();
-    }
-
-    /// Why a violation does not count; empty if it has come again.
-    private Optional<String> doubt(JudgedRun judged) {
-        try {
-            if (inJvm != null && !endWith(null)) {
-                return inJvm.difference(directory, this::newJvm);
-            }
-        } catch (ClusterException e) {
-            if (!endWith(null)) {
-                throw e;
-            }
-        }
-        String sentence = judged.judgement().verdict().sentence();
-        return Optional.of("interrupted before this violation could be repeated: " + sentence);
     }
 
     /// An interrupt ends it.
@@ -415,7 +431,11 @@ public final class Session {
     }
 
     private RunFacts facts(RunSpec spec, long originNanos) {
-        RunFacts facts = facts(spec, checks(spec), originNanos, at, repeat, reservations(spec));
+        return facts(spec, originNanos, reservations(spec));
+    }
+
+    private RunFacts facts(RunSpec spec, long originNanos, List<String> reservations) {
+        RunFacts facts = facts(spec, checks(spec), originNanos, at, repeat, reservations);
         return ofSearch ? facts.inSearch() : facts;
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.run;
 
+import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.report.RunSummary;
@@ -21,9 +22,9 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,7 +48,7 @@ final class SeveralRuns {
     private final Set<Session> active = new HashSet<>();
 
     /// Those whose results are not in [#runs], by name.
-    private final Map<String, Session> open = new HashMap<>();
+    private final Map<String, Session> open = new LinkedHashMap<>();
 
     SeveralRuns(RecordOptions how, RunCommand command, boolean keepGoing) {
         this.how = how;
@@ -82,7 +83,7 @@ final class SeveralRuns {
         }
     }
 
-    /// Ends and deletes the runs that began before the last result was known.
+    /// Ends and deletes the runs that began before the last result was known. After an interrupt, the violated ones stay.
     private synchronized void dropTheRest() throws InterruptedException {
         over = true;
         active.forEach(Session::interrupt);
@@ -91,6 +92,13 @@ final class SeveralRuns {
         }
         // A run that could not start has no folder.
         open.values().removeIf(session -> !Files.exists(session.directory().path()));
+        if (interrupted) {
+            open.values().stream()
+                    .map(session -> new Run(name(session), RunSummary.read(session.directory())))
+                    .filter(run -> SeveralResults.code(run) == ExitCode.VIOLATED)
+                    .toList()
+                    .forEach(run -> add(run, null));
+        }
         if (open.isEmpty()) {
             return;
         }
@@ -182,6 +190,10 @@ final class SeveralRuns {
         Path record = how.results().resolve("runs").resolve(run.name());
         Object place = host == null ? record : host + ":" + record.toAbsolutePath();
         messages.printf("seed %s: %s: %s%n", summary.seed(), summary.verdict(), summary.sentence());
+        if (host == null && SeveralResults.code(run) == ExitCode.VIOLATED) {
+            List<String> notes = new RunDirectory(record).facts().reservations();
+            notes.forEach(note -> messages.println("  note: " + Printable.line(note)));
+        }
         messages.println("  record: " + place);
         if (how.json()) {
             how.out().println(RunTable.json(run));

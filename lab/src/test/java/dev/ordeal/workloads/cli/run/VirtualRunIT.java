@@ -3,8 +3,14 @@ package dev.ordeal.workloads.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordeal.NewJvm;
 import dev.ordeal.virtual.kernel.Requirements;
 import dev.ordeal.workloads.cli.Main;
+import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.Session;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -103,6 +109,58 @@ final class VirtualRunIT {
         assertThat(folder.resolve("results/latest/unrepeated.jsonl")).isNotEmptyFile();
     }
 
+    /// The first run of a JVM initializes classes of Jackson, which look at the clock.
+    @Test
+    void aUsedJvmGivesTheRunOfANewOne() throws Exception {
+        assertThat(ordeal("init", "--example", folder.resolve("store").toString())).isZero();
+        assertThat(run("--nodes", "1", "--time", "1s", "--seeds", "1..2")).isZero();
+        assertThat(run("--nodes", "1", "--time", "1s", "--seed", "3")).isZero();
+        byte[] inUsedJvm = history();
+
+        String command =
+                "run register --system store/ordeal.yaml --cluster virtual --nodes 1 --time 1s --seed 3";
+        assertThat(NewJvm.ordeal(folder, List.of(command.split(" ")))).endsWith("exit code 0");
+
+        assertThat(history()).isEqualTo(inUsedJvm);
+    }
+
+    @Test
+    void aRunThatIsStoppedWhileItRepeatsKeepsItsViolation() throws IOException {
+        assertThat(ordeal("init", "--example", folder.resolve("store").toString())).isZero();
+        beforeServer("print('panic: at once', flush=True)");
+        assertThat(run("--nodes", "1", "--time", "1s", "--seed", "1")).isEqualTo(1);
+        assertThat(out.toString())
+                .contains("seed 1: found, repeating it: n1 wrote")
+                .doesNotContain("not yet repeated");
+        Scenario scenario =
+                PlanJson.read(Files.readString(folder.resolve("results/latest/plan.json")));
+        Session session = Session.begin(scenario, folder.resolve("results"), "stopped");
+
+        JudgedRun judged =
+                session.withNotes(found -> session.interrupt())
+                        .run(LiveClusters::requireFaults, Session.Watcher.NONE);
+
+        assertThat(judged.exitCode()).isEqualTo(1);
+        assertThat(judged.text()).contains("panic: at once", "not yet repeated");
+        assertThat(ordeal("check", session.directory().path().toString())).isEqualTo(1);
+        assertThat(out.toString()).contains("not yet repeated");
+    }
+
+    @Test
+    void aNodeThatFailsAfterARefusedCallIsToldWithIt() throws IOException {
+        assertThat(ordeal("init", "--example", folder.resolve("store").toString())).isZero();
+        beforeServer("import socket; socket.socket(socket.AF_PACKET, socket.SOCK_RAW)");
+
+        assertThat(run("--nodes", "1", "--time", "1s", "--seed", "1")).isEqualTo(255);
+
+        assertThat(err.toString()).containsPattern("Error: .+ a limit of virtual time: .*socket");
+    }
+
+    private void beforeServer(String python) throws IOException {
+        Path server = folder.resolve("store/server.py");
+        Files.writeString(server, python + "\n" + Files.readString(server));
+    }
+
     /// As with processes of one machine, which the description was written for.
     @Test
     void nodesThatAreToldOnlyPortsFindEachOther() throws IOException {
@@ -168,7 +226,7 @@ final class VirtualRunIT {
 
     /// One JVM for all nodes could not start the child process.
     @Test
-    void nodesOfTheClusterJvmAreRealProcesses() throws IOException {
+    void nodesOfTheClusterJvmAreRealProcessesAndItsClientHasALog() throws IOException {
         Path store = folder.resolve("store");
         assertThat(ordeal("init", "--client", "java", "--example", store.toString())).isZero();
         Path server = store.resolve("Server.java");
@@ -177,11 +235,17 @@ final class VirtualRunIT {
         Files.writeString(
                 server, Files.readString(server).replaceFirst("void main\\(.*\\{", child));
 
+        Path client = store.resolve("Client.java");
+        String logs = "$0 System.err.println(\"the client starts\");";
+        Files.writeString(client, Files.readString(client).replaceFirst("void main\\(.*\\{", logs));
+
         int exitCode = runOn("jvm", "--time", "1s", "--seed", "1");
 
         assertThat(exitCode).as("%s%s", out, err).isZero();
         assertThat(folder.resolve("results/latest/nodes/n1/node.log"))
                 .content(StandardCharsets.UTF_8)
                 .contains("a child");
+        assertThat(folder.resolve("results/latest/nodes/client.log"))
+                .hasContent("the client starts");
     }
 }
