@@ -54,6 +54,11 @@
         <directory>src/main/image</directory>
         <targetPath>${project.build.directory}/image</targetPath>
       </resource>
+      <resource>
+        <!-- For whoever has only the jars. -->
+        <directory>src/main/image</directory>
+        <targetPath>dev/ordeal/node/image</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>

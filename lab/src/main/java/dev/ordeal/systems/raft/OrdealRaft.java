@@ -32,6 +32,7 @@ import dev.ordeal.node.rpc.ServiceClient;
 import dev.ordeal.node.store.Disk;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -362,9 +363,11 @@ public record OrdealRaft(
         return Disk.isLog(file);
     }
 
+    /// Without a build, as in the distribution, the folder is made from this program's jars.
     @Override
     public Path imageFolder() {
-        return imageFolder;
+        boolean isOfBuild = List.of(image("node"), image("lab")).contains(imageFolder);
+        return isOfBuild && !Files.exists(imageFolder) ? ImageFromJars.folder() : imageFolder;
     }
 
     private static AdminPort admin(Placement node) {

@@ -47,9 +47,8 @@ record NodeImage(String name) {
     static NodeImage of(Path folder, DockerClient docker) {
         if (!Files.exists(folder.resolve("Dockerfile"))) {
             throw new ClusterException(
-                    "there is no "
-                            + folder.resolve("Dockerfile")
-                            + ": build the project first (mvn package)");
+                    "the nodes' image cannot be built: there is no "
+                            + folder.resolve("Dockerfile"));
         }
         Optional<String> base =
                 Optional.ofNullable(System.getenv(BASE_VARIABLE))

@@ -154,7 +154,7 @@ public record Fetched(
         }
     }
 
-    interface Source {
+    public interface Source {
         /// A description of the download, with its size.
         String contents();
 
