@@ -26,7 +26,8 @@ public final class Disk {
     private final LongSupplier nanos;
     private final SplittableRandom random;
     private final Map<Path, DiskFile> files = new TreeMap<>();
-    private final Names names = new Names();
+    private final Strictness strictness;
+    private final Names names;
 
     /// Files that only seem to be on it.
     private final Set<Path> elsewhere = new HashSet<>();
@@ -45,10 +46,25 @@ public final class Disk {
     private boolean full;
     private boolean failing;
 
+    /// Whether a strict disk that is full has one block left.
+    private boolean hasLastBlock;
+
     /// @param nanos the time since the start of the run
     Disk(LongSupplier nanos, long seed) {
         this.nanos = nanos;
         this.random = new SplittableRandom(seed);
+        this.strictness = new Strictness(seed);
+        this.names = new Names(strictness);
+    }
+
+    /// From now on it leaves what ext4, XFS or btrfs can leave. A disk is lenient at first.
+    public void makeStrict() {
+        strictness.isOn = true;
+    }
+
+    /// What it has done that a lenient disk never does, in sentences that name the real file systems that do it.
+    public List<String> strictEffects() {
+        return strictness.effects();
     }
 
     private interface Work {
@@ -73,9 +89,10 @@ public final class Disk {
     /// Whether there is no room for more: files cannot grow.
     public void full(boolean on) {
         full = on;
+        hasLastBlock = on && strictness.random.nextBoolean();
     }
 
-    /// Whether writes and syncs fail, as on a broken disk.
+    /// Whether writes and syncs fail, as on a broken disk. On a strict one, only what must reach the disk fails.
     public void failing(boolean on) {
         failing = on;
     }
@@ -209,7 +226,7 @@ public final class Disk {
         if (known == null) {
             known = sameFile(path);
             if (known == null) {
-                known = new DiskFile(path, nanos, random);
+                known = new DiskFile(path, nanos, random, strictness);
             }
             files.put(path, known);
         }
@@ -253,7 +270,7 @@ public final class Disk {
     /// A file was opened to be written. What is written to it is told with what this returns, because its name can change.
     public DiskFile opened(Path path) {
         if (isElsewhere(path)) {
-            DiskFile file = new DiskFile(path, nanos, random);
+            DiskFile file = new DiskFile(path, nanos, random, strictness);
             file.isElsewhere = true;
             return file;
         }
@@ -267,10 +284,42 @@ public final class Disk {
         if (file != null && file.isElsewhere) {
             return null;
         }
-        if (failing) {
+        if (failing && !strictness.isOn) {
             return ErrorCode.EIO;
         }
         return full && (file == null || to > file.path.toFile().length()) ? ErrorCode.ENOSPC : null;
+    }
+
+    /// Takes room for a write for which a full disk has none. A strict disk fills the file's last block, and perhaps its own.
+    ///
+    /// @return how many of the bytes fit
+    public long takeLastRoom(DiskFile file, long from, long to) {
+        if (!strictness.isOn) {
+            return 0;
+        }
+        long end = Math.ceilDiv(file.path.toFile().length(), DiskFile.BLOCK) * DiskFile.BLOCK;
+        if (hasLastBlock && from <= end && end < to) {
+            hasLastBlock = false;
+            end += DiskFile.BLOCK;
+        }
+        if (from < end && end < to) {
+            strictness.note(Strictness.Effect.SHORT_WRITE, file.path);
+        }
+        return Math.clamp(end - from, 0, to - from);
+    }
+
+    /// Whether a write to this file fails if it bypasses the page cache, or is a sync too.
+    public boolean failsWriteThrough(DiskFile file) {
+        return failing && !file.isElsewhere;
+    }
+
+    /// Whether an [#fsync] of this file drops its dirty pages now, and counts that as a [DiskFile#writebackErrors()].
+    public boolean dropsPagesOf(DiskFile file) {
+        return failing
+                && strictness.isOn
+                && !file.nameless
+                && !file.isElsewhere
+                && Files.isRegularFile(file.path);
     }
 
     /// Throws the [#writeError] as the JDK does.
@@ -302,7 +351,7 @@ public final class Disk {
         work(() -> {
             DiskFile.Cut cut = file.beforeTruncate(length);
             if (cut != null) {
-                names.truncate(nanos.getAsLong(), cut);
+                names.truncate(nanos.getAsLong(), file.path, cut);
             }
         });
     }
@@ -312,7 +361,7 @@ public final class Disk {
         work(() -> {
             file.beforeSyncedWrite(from, to);
             if (!file.isElsewhere) {
-                syncNames();
+                syncNames(file);
             }
         });
     }
@@ -332,12 +381,17 @@ public final class Disk {
             return;
         }
         work(() -> {
-            file.sync();
-            syncNames();
+            if (dropsPagesOf(file)) {
+                syncNames(file);
+                file.failWriteback();
+            } else {
+                file.sync();
+                syncNames(file);
+            }
         });
     }
 
-    /// A file or a folder is synced that was opened to be read.
+    /// A file or a folder is synced that was opened to be read. Only for a lenient disk.
     public void fsync(Path path) {
         work(() -> {
             DiskFile file = files.get(path);
@@ -354,6 +408,24 @@ public final class Disk {
         }
     }
 
+    /// Makes the names safe that a sync of this file or directory covers.
+    private void syncNames(DiskFile file) throws IOException {
+        if (!strictness.isOn || names.isEmpty()) {
+            syncNames();
+            return;
+        }
+        List<Path> links = new ArrayList<>(List.of(file.path));
+        files.forEach((name, other) -> {
+            if (other.equals(file) && !name.equals(file.path)) {
+                links.add(name);
+            }
+        });
+        if (names.sync(nanos.getAsLong(), links)) {
+            crashPoint.comes();
+        }
+        names.commitCuts(file);
+    }
+
     /// A part of a file becomes memory of a program, which writes to it as it likes.
     public void beforeMmap(DiskFile file, long from, long to) {
         work(() -> file.beforeMmap(from, to));
@@ -366,7 +438,7 @@ public final class Disk {
             return;
         }
         work(() -> {
-            syncNames();
+            syncNames(file);
             file.sync(from, to);
         });
     }
@@ -430,10 +502,13 @@ public final class Disk {
             }
             DiskFile moved = files.get(from);
             if (moved != null && Files.exists(to)) {
-                // Its bytes go first; see [Names].
-                moved.sync();
+                if (strictness.isOn) {
+                    moved.replacesAnother = true;
+                } else {
+                    moved.sync(); // As ext4 does with auto_da_alloc.
+                }
             }
-            names.rename(nanos.getAsLong(), from, to, takeName(to));
+            names.rename(nanos.getAsLong(), from, to, moved, takeName(to));
             files.putAll(move(from, to));
         });
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// A file that has been written to: what of it survives a loss of power. Only the part that was safe before needs a copy when it
 /// changes, so appending costs nothing.
 public final class DiskFile {
-    private static final int BLOCK = 4096;
+    static final int BLOCK = 4096;
 
     /// A disk writes as much at once, or nothing.
     private static final int SECTOR = 512;
@@ -50,6 +50,7 @@ public final class DiskFile {
 
     private final LongSupplier nanos;
     private final SplittableRandom random;
+    private final Strictness strictness;
 
     /// Where it is; a rename moves it.
     Path path;
@@ -59,6 +60,14 @@ public final class DiskFile {
 
     /// Blocks of the safe part that have changed since, as they were.
     private final SortedMap<Long, byte[]> before = new TreeMap<>();
+
+    /// Blocks that a failed fsync has marked clean, as the disk has them. Programs read the new bytes, but no sync writes them.
+    private final SortedMap<Long, byte[]> dropped = new TreeMap<>();
+
+    private int writebackErrors;
+
+    /// Whether it was renamed over another file since it was last safe.
+    boolean replacesAnother;
 
     /// Those that are not safe yet, each shorter than the one before.
     private final Deque<Cut> cuts = new ArrayDeque<>(0);
@@ -84,7 +93,8 @@ public final class DiskFile {
     /// Not on this disk.
     boolean isElsewhere;
 
-    DiskFile(Path path, LongSupplier nanos, SplittableRandom random) {
+    DiskFile(Path path, LongSupplier nanos, SplittableRandom random, Strictness strictness) {
+        this.strictness = strictness;
         this.path = path;
         this.nanos = nanos;
         this.random = random;
@@ -96,11 +106,12 @@ public final class DiskFile {
         safe = path.toFile().length();
         before.clear();
         cuts.clear();
+        replacesAnother = false;
         written = nanos.getAsLong() + random.nextLong(LEAST_NANOS, MOST_NANOS);
     }
 
     boolean isDirty() throws IOException {
-        if (path.toFile().length() != safe) {
+        if (path.toFile().length() != safe || !dropped.isEmpty()) {
             return true;
         }
         for (Map.Entry<Long, byte[]> block : before.entrySet()) {
@@ -110,6 +121,40 @@ public final class DiskFile {
             }
         }
         return false;
+    }
+
+    boolean hasCuts() {
+        return !cuts.isEmpty();
+    }
+
+    /// How often its dirty pages were dropped. Linux reports that once to each descriptor that was open then.
+    public int writebackErrors() {
+        return writebackErrors;
+    }
+
+    /// The disk fails to write the dirty pages, if there are any. The file's length reaches it by the journal.
+    void failWriteback() throws IOException {
+        settle();
+        safeUpTo(path.toFile().length());
+        if (before.isEmpty()) {
+            return;
+        }
+        writebackErrors++;
+        // Nobody sees whether a program writes mapped pages again, so they stay dirty.
+        if (mapped == null) {
+            dropped.putAll(before);
+            before.clear();
+            strictness.note(Strictness.Effect.PAGES_DROPPED, path);
+        }
+    }
+
+    /// A page that is written to is dirty again as a whole.
+    private void redirty(long from, long to) {
+        if (!dropped.isEmpty() && from < to) {
+            SortedMap<Long, byte[]> pages = dropped.subMap(from / BLOCK, Math.ceilDiv(to, BLOCK));
+            before.putAll(pages);
+            pages.clear();
+        }
     }
 
     /// Whether the disk must hear of each change. Appending to a new file costs nothing.
@@ -123,6 +168,7 @@ public final class DiskFile {
             return;
         }
         age();
+        redirty(from, to);
         remember(from, to);
     }
 
@@ -146,6 +192,7 @@ public final class DiskFile {
     void beforeSyncedWrite(long from, long to) throws IOException {
         if (!nameless && !isElsewhere) {
             age();
+            redirty(from, to);
             writtenThrough = new Range(from, to);
         }
     }
@@ -165,7 +212,8 @@ public final class DiskFile {
         }
         for (long block = from / BLOCK; block * BLOCK < end; block++) {
             if (!before.containsKey(block)) {
-                before.put(block, read(block));
+                byte[] onDisk = dropped.remove(block);
+                before.put(block, onDisk == null ? read(block) : onDisk);
             }
         }
     }
@@ -266,9 +314,18 @@ public final class DiskFile {
     ///
     /// @param kept how much of what is not safe reached the disk all the same, from 0 to 1
     void restore(File file, double kept) throws IOException {
-        double share =
-                cuts.isEmpty() ? kept : 0; // Nothing that followed a cut is there without it.
+        // Nothing that followed a cut is there without it. The journal may be ahead of all data.
+        boolean losesAll =
+                !cuts.isEmpty()
+                        || (strictness.isOn && kept < 1 && strictness.random.nextInt(4) == 0);
+        double share = losesAll ? 0 : kept;
         try (RandomAccessFile writing = new RandomAccessFile(file, "rw")) {
+            for (Map.Entry<Long, byte[]> block : dropped.entrySet()) {
+                long start = block.getKey() * BLOCK;
+                writing.seek(start);
+                writing.write(
+                        block.getValue(), 0, Math.clamp(safe - start, 0, block.getValue().length));
+            }
             for (Map.Entry<Long, byte[]> block : before.entrySet()) {
                 long start = block.getKey() * BLOCK;
                 int size = (int) Math.min(block.getValue().length, safe - start);
@@ -279,7 +336,20 @@ public final class DiskFile {
                 }
             }
             long added = Math.max(0, writing.length() - safe);
-            writing.setLength(safe + (share > 0 ? part(added, share) : 0));
+            long arrived = share > 0 ? part(added, share) : 0;
+            writing.setLength(safe + arrived);
+            if (replacesAnother && (arrived < added || !before.isEmpty())) {
+                strictness.note(Strictness.Effect.RENAMED_WITHOUT_DATA, path);
+            }
+            if (strictness.isOn
+                    && share > 0
+                    && arrived < added
+                    && strictness.random.nextBoolean()) {
+                // The new length has reached the disk, but only some sectors of the data.
+                writing.setLength(Math.max(safe, (safe + arrived) / SECTOR * SECTOR));
+                writing.setLength(safe + added);
+                strictness.note(Strictness.Effect.ZEROS_APPENDED, path);
+            }
         }
     }
 

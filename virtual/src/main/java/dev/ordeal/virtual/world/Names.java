@@ -14,23 +14,30 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Files that were created, deleted, renamed or cut, as long as that is not safe, the oldest first, as in the journal of ext4: whatever is synced
-/// makes all of it safe, and the journal is written every few seconds anyway. A loss of power undoes the newest changes.
-///
-/// A file that replaces another by a rename gets its bytes to the disk before its name (`auto_da_alloc`), so that either the old or the new
-/// file is there; other files may have their name and no bytes.
+/// Files that were created, deleted, renamed or cut, as long as that is not safe, the oldest first, as in a journal. A loss of power
+/// undoes the newest changes. On a lenient disk any sync commits the whole journal. On a strict one it does so only up to the last change of
+/// the synced file or directory.
 final class Names {
+    /// ext4 commits its journal by itself after this time.
     private static final long COMMIT_NANOS = 5_000_000_000L;
+
+    /// The same for XFS and btrfs.
+    private static final long STRICT_COMMIT_NANOS = 30_000_000_000L;
 
     /// The journal has been written when this many changes have come after one.
     private static final int MOST = 10_000;
 
     private sealed interface Change {
         long nanos();
+
+        /// The name that it changed; of two, the new one.
+        Path path();
 
         /// What lost its name by it; null if there was nothing, or a pipe or a socket, which programs make anew.
         default @Nullable Kept gone() {
@@ -42,11 +49,13 @@ final class Names {
 
     private record Deleted(long nanos, Path path, @Nullable Kept gone) implements Change {}
 
-    private record Renamed(long nanos, Path from, Path to, @Nullable Kept gone) implements Change {}
+    private record Renamed(
+            long nanos, Path from, Path path, @Nullable Kept gone, @Nullable DiskFile moved)
+            implements Change {}
 
-    private record Exchanged(long nanos, Path one, Path other) implements Change {}
+    private record Exchanged(long nanos, Path path, Path other) implements Change {}
 
-    private record Shortened(long nanos, DiskFile.Cut cut) implements Change {}
+    private record Shortened(long nanos, Path path, DiskFile.Cut cut) implements Change {}
 
     /// What has lost its name, and may get it back.
     private sealed interface Kept {}
@@ -70,6 +79,14 @@ final class Names {
     }
 
     private final Deque<Change> changes = new ArrayDeque<>();
+    private final Strictness strictness;
+
+    /// When a sync last committed only a part of the journal.
+    private long passedOverNanos = -1;
+
+    Names(Strictness strictness) {
+        this.strictness = strictness;
+    }
 
     private void add(Change change) throws IOException {
         age(change.nanos());
@@ -95,7 +112,8 @@ final class Names {
 
     /// Notices that the journal has been written.
     private void age(long now) throws IOException {
-        while (!changes.isEmpty() && changes.getFirst().nanos() <= now - COMMIT_NANOS) {
+        long committed = now - (strictness.isOn ? STRICT_COMMIT_NANOS : COMMIT_NANOS);
+        while (!changes.isEmpty() && changes.getFirst().nanos() <= committed) {
             writeOldest();
         }
     }
@@ -119,16 +137,17 @@ final class Names {
         add(new Deleted(now, path, kept(path, state)));
     }
 
-    void rename(long now, Path from, Path to, @Nullable DiskFile replaced) throws IOException {
-        add(new Renamed(now, from, to, kept(to, replaced)));
+    void rename(long now, Path from, Path to, @Nullable DiskFile moved, @Nullable DiskFile replaced)
+            throws IOException {
+        add(new Renamed(now, from, to, kept(to, replaced), moved));
     }
 
     void afterExchange(long now, Path one, Path other) throws IOException {
         add(new Exchanged(now, one, other));
     }
 
-    void truncate(long now, DiskFile.Cut cut) throws IOException {
-        add(new Shortened(now, cut));
+    void truncate(long now, Path path, DiskFile.Cut cut) throws IOException {
+        add(new Shortened(now, path, cut));
     }
 
     private static @Nullable Kept kept(Path path, @Nullable DiskFile state) throws IOException {
@@ -141,12 +160,71 @@ final class Names {
         return Files.isDirectory(path) ? new Folder() : null;
     }
 
-    /// Something was synced.
+    boolean isEmpty() {
+        return changes.isEmpty();
+    }
+
+    /// Commits the whole journal.
     ///
     /// @return whether a name has become safe by it
     boolean sync() throws IOException {
+        return commit(changes.size());
+    }
+
+    /// The same up to the last change of a file with these names, or of a directory or its entries.
+    boolean sync(long now, List<Path> names) throws IOException {
+        passedOverNanos = now;
+        return commit(names.stream().mapToInt(this::changesUpToLastOf).max().orElse(0));
+    }
+
+    private int changesUpToLastOf(Path path) {
+        Path name = path;
+        int count = changes.size();
+        for (Change change : changes.reversed()) {
+            if (concerns(change, name)) {
+                break;
+            }
+            name = nameBefore(change, name);
+            count--;
+        }
+        return count;
+    }
+
+    private static boolean concerns(Change change, Path name) {
+        Predicate<Path> isOwn = changed -> name.equals(changed) || name.equals(changed.getParent());
+        return switch (change) {
+            case Created created -> isOwn.test(created.path);
+            case Deleted deleted -> isOwn.test(deleted.path);
+            case Renamed renamed -> isOwn.test(renamed.path) || isOwn.test(renamed.from);
+            case Exchanged exchanged -> isOwn.test(exchanged.path) || isOwn.test(exchanged.other);
+            case Shortened shortened -> name.equals(shortened.path);
+        };
+    }
+
+    /// A directory above the name may have moved.
+    private static Path nameBefore(Change change, Path name) {
+        if (change instanceof Renamed renamed && name.startsWith(renamed.path)) {
+            return renamed.from.resolve(renamed.path.relativize(name));
+        }
+        if (change instanceof Exchanged exchanged && name.startsWith(exchanged.path)) {
+            return exchanged.other.resolve(exchanged.path.relativize(name));
+        }
+        if (change instanceof Exchanged exchanged && name.startsWith(exchanged.other)) {
+            return exchanged.path.resolve(exchanged.other.relativize(name));
+        }
+        return name;
+    }
+
+    /// Commits the journal up to the last truncation of a file, under whichever name that was.
+    void commitCuts(DiskFile file) throws IOException {
+        while (file.hasCuts() && !changes.isEmpty()) {
+            writeOldest();
+        }
+    }
+
+    private boolean commit(int count) throws IOException {
         boolean hasNames = false;
-        while (!changes.isEmpty()) {
+        for (int i = 0; i < count; i++) {
             hasNames |= !(changes.getFirst() instanceof Shortened);
             writeOldest();
         }
@@ -160,6 +238,16 @@ final class Names {
         age(now);
         for (int left = (int) (changes.size() * kept + random.nextDouble()); left > 0; left--) {
             writeOldest();
+        }
+        for (Change lost : changes) {
+            if (lost.nanos() <= passedOverNanos) {
+                strictness.note(Strictness.Effect.UNDONE_AFTER_OTHER_SYNC, lost.path());
+            } else if (lost.nanos() <= now - COMMIT_NANOS) {
+                strictness.note(Strictness.Effect.UNDONE_AFTER_SECONDS, lost.path());
+            }
+            if (lost instanceof Renamed renamed && renamed.moved != null) {
+                renamed.moved.replacesAnother = false;
+            }
         }
     }
 
@@ -182,10 +270,10 @@ final class Names {
             case Created created -> delete(created.path);
             case Deleted deleted -> restore(deleted.path, deleted.gone, kept);
             case Renamed renamed -> {
-                move(renamed.to, renamed.from);
-                restore(renamed.to, renamed.gone, kept);
+                move(renamed.path, renamed.from);
+                restore(renamed.path, renamed.gone, kept);
             }
-            case Exchanged exchanged -> exchange(exchanged.one, exchanged.other);
+            case Exchanged exchanged -> exchange(exchanged.path, exchanged.other);
             case Shortened shortened -> {} // The file has its old end again.
         }
     }

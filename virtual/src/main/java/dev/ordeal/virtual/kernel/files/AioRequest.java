@@ -10,12 +10,13 @@ import static dev.ordeal.virtual.kernel.abi.Aio.IOCB_FLAG_RESFD;
 import static dev.ordeal.virtual.kernel.abi.Errno.EBADF;
 import static dev.ordeal.virtual.kernel.abi.Errno.EFAULT;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
-import static dev.ordeal.virtual.kernel.abi.Errno.EIO;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOSPC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_ACCMODE;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_WRONLY;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
+import static dev.ordeal.virtual.kernel.files.DiskAccess.BUFFER;
 
 import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
@@ -27,8 +28,6 @@ import dev.ordeal.virtual.kernel.host.HostFiles;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Memory.Iovec;
-import dev.ordeal.virtual.kernel.host.Scratch;
-import dev.ordeal.virtual.kernel.host.SharedMemory;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Program;
@@ -38,12 +37,6 @@ import org.jspecify.annotations.Nullable;
 
 /// One `struct iocb`. It takes effect when it completes, so a program that answers before that loses data in a crash.
 final class AioRequest {
-    private static final Scratch BUFFER =
-            new Scratch(
-                    ByteBuffer.allocateDirect((1 << 20) + SharedMemory.PAGE)
-                            .alignedSlice(SharedMemory.PAGE)
-                            .slice(0, 1 << 20));
-
     /// Where the program has it.
     final long address;
 
@@ -150,14 +143,7 @@ final class AioRequest {
     }
 
     private Result fsync() {
-        if (file == null) {
-            return OK;
-        }
-        if (process.program.disk.isFailing()) {
-            return EIO;
-        }
-        process.program.disk.fsync(file.disk());
-        return OK;
+        return file == null ? OK : access.fsync(file);
     }
 
     private Result read() {
@@ -187,23 +173,15 @@ final class AioRequest {
         long offset = iocb.getLong(Iocb.AIO_OFFSET);
         if (file != null) {
             offset = DiskAccess.appends(file, rwFlags()) ? HostFiles.size(real) : offset;
-            Result allowed =
-                    access.recordWrite(
-                            file, offset, bytes.length, DiskAccess.syncs(file, rwFlags()));
+            boolean syncs = DiskAccess.syncs(file, rwFlags());
+            Result allowed = access.recordWrite(file, offset, bytes.length, syncs);
             if (allowed != BY_KERNEL) {
-                return allowed;
+                return allowed == ENOSPC
+                        ? access.writeWhatFits(file, real, offset, bytes, syncs)
+                        : allowed;
             }
         }
-        for (int done = 0; done < bytes.length; ) {
-            int part = Math.min(bytes.length - done, BUFFER.size());
-            BUFFER.put(bytes, done, part);
-            long count = Linux.call(SystemCall.PWRITE64, real, BUFFER.address, part, offset + done);
-            if (count < 0) {
-                return Errno.ofRaw(count);
-            }
-            done += (int) count;
-        }
-        return Result.of(bytes.length);
+        return DiskAccess.pwrite(real, bytes, bytes.length, offset);
     }
 
     void close() {

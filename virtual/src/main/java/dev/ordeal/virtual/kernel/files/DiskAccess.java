@@ -2,6 +2,8 @@ package dev.ordeal.virtual.kernel.files;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
+import static dev.ordeal.virtual.kernel.abi.Errno.EIO;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOSPC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_APPEND;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_DIRECT;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_DSYNC;
@@ -9,6 +11,7 @@ import static dev.ordeal.virtual.kernel.abi.Fcntl.RWF_APPEND;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.RWF_DSYNC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.RWF_SYNC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_CUR;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_SET;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
@@ -20,14 +23,19 @@ import dev.ordeal.virtual.kernel.fd.OpenFile;
 import dev.ordeal.virtual.kernel.host.HostFiles;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
+import dev.ordeal.virtual.kernel.host.Scratch;
+import dev.ordeal.virtual.kernel.host.SharedMemory;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Program;
 import dev.ordeal.virtual.world.DiskFile;
 import dev.ordeal.virtual.world.ErrorCode;
+import java.io.File;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// The open files on the disk of a program's machine. The disk hears of a change first, so that it can fail, take its time, and later undo
@@ -35,6 +43,13 @@ import org.jspecify.annotations.Nullable;
 public final class DiskAccess {
     /// A change of a file takes much longer than other calls, and programs are killed in the midst of several.
     public static final long NANOS = 10_000;
+
+    /// Aligned for `O_DIRECT`.
+    static final Scratch BUFFER =
+            new Scratch(
+                    ByteBuffer.allocateDirect((1 << 20) + SharedMemory.PAGE)
+                            .alignedSlice(SharedMemory.PAGE)
+                            .slice(0, 1 << 20));
 
     private final Program program;
     private final FileView view;
@@ -78,12 +93,14 @@ public final class DiskAccess {
     }
 
     OpenFile opened(Path path, long flags) {
+        DiskFile onDisk = program.disk.opened(path);
         return new OpenFile(
                 HostFiles.inode(path),
-                program.disk.opened(path),
+                onDisk,
                 (flags & O_APPEND) != 0,
                 (flags & O_DSYNC) != 0,
-                (flags & O_DIRECT) != 0);
+                (flags & O_DIRECT) != 0,
+                new AtomicInteger(onDisk.writebackErrors()));
     }
 
     /// Tells the disk that the kernel is about to write to a file.
@@ -122,17 +139,85 @@ public final class DiskAccess {
         if (!file.isAligned(from, size)) {
             return EINVAL;
         }
+        if ((syncs || file.isDirect()) && program.disk.failsWriteThrough(file.disk())) {
+            return EIO;
+        }
         ErrorCode error = program.disk.writeError(file.disk(), from + size);
         if (error != null) {
             return Errno.of(error);
         }
+        tellDisk(file, from, size, syncs);
+        return BY_KERNEL;
+    }
+
+    private void tellDisk(OpenFile file, long from, long size, boolean syncs) {
         if (syncs) {
             program.disk.beforeSyncedWrite(file.disk(), from, from + size);
         } else {
             program.disk.beforeWrite(file.disk(), from, from + size);
         }
         view.touch(file.inode(), program.time(CLOCK_REALTIME));
-        return BY_KERNEL;
+    }
+
+    /// Carries out a part of a write that [#beforeWrite] has refused with `ENOSPC`. The kernel could only carry out all of it.
+    Result writeWhatFits(LinuxProcess process, int fd, long at, byte[] bytes, int flags) {
+        OpenFile file = Objects.requireNonNull(file(process, fd));
+        boolean appends = appends(file, flags);
+        long from = at >= 0 && !appends ? at : position(process, fd, appends);
+        int real = Linux.pidfdGetfd(process.pidfd, fd);
+        Result written = writeWhatFits(file, real, from, bytes, syncs(file, flags));
+        if (at < 0 && written instanceof Result.Value(long count)) {
+            long unused = Linux.call(SystemCall.LSEEK, real, from + count, SEEK_SET);
+        }
+        Linux.close(real);
+        return written;
+    }
+
+    /// @param real the supervisor's copy of the descriptor
+    Result writeWhatFits(OpenFile file, int real, long from, byte[] bytes, boolean syncs) {
+        int size =
+                file.isDirect()
+                        ? 0
+                        : (int) program.disk.takeLastRoom(file.disk(), from, from + bytes.length);
+        if (size == 0) {
+            return ENOSPC;
+        }
+        tellDisk(file, from, size, syncs);
+        return pwrite(real, bytes, size, from);
+    }
+
+    static Result pwrite(int real, byte[] bytes, int size, long offset) {
+        for (int done = 0; done < size; ) {
+            int part = Math.min(size - done, BUFFER.size());
+            BUFFER.put(bytes, done, part);
+            long count = Linux.call(SystemCall.PWRITE64, real, BUFFER.address, part, offset + done);
+            if (count < 0) {
+                return Errno.ofRaw(count);
+            }
+            done += (int) count;
+        }
+        return Result.of(size);
+    }
+
+    /// The part of an fsync that comes after the waiting.
+    Result fsync(OpenFile file) {
+        if (program.disk.dropsPagesOf(file.disk())) {
+            lookUpOpenFiles();
+        } else if (program.disk.isFailing()) {
+            return EIO;
+        }
+        program.disk.fsync(file.disk());
+        return file.takeWritebackError() ? EIO : Result.OK;
+    }
+
+    /// Descriptors are looked up at their first use, but an unused one must hear of a writeback error, too.
+    private void lookUpOpenFiles() {
+        for (LinuxProcess process : program.processes().alive()) {
+            String[] numbers = new File("/proc/" + process.hostPid + "/fd").list();
+            for (String number : Objects.requireNonNullElse(numbers, new String[0])) {
+                OpenFile unused = file(process, Integer.parseInt(number));
+            }
+        }
     }
 
     /// Where a descriptor is, or where its file ends.

@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.kernel.files;
 
 import static dev.ordeal.virtual.kernel.abi.Errno.EBADF;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOSPC;
 import static dev.ordeal.virtual.kernel.abi.Errno.ESPIPE;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.SPLICE_F_NONBLOCK;
@@ -103,6 +104,11 @@ public final class IoCalls {
             return ESPIPE;
         }
         Result result = access.beforeWrite(thread, fd, offset, Memory.size(from), flags);
+        if (result == ENOSPC) {
+            result =
+                    access.writeWhatFits(
+                            thread.process, fd, offset, thread.memory().gather(from), flags);
+        }
         program.advanceClock(DiskAccess.NANOS);
         return result;
     }

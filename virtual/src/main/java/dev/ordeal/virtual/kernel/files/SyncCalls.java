@@ -19,7 +19,6 @@ import dev.ordeal.virtual.kernel.host.SharedMemory;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Program;
-import java.io.IOException;
 import java.util.function.Supplier;
 
 /// `fsync` and its relatives. Only the simulated disk syncs: nothing on the real one outlives the run.
@@ -84,15 +83,13 @@ public final class SyncCalls {
         if (access.mustWait(thread, program.disk.extraNanos() + program.syncNanos())) {
             return BLOCKED;
         }
-        try {
-            program.disk.checkSync();
-        } catch (IOException e) {
-            return EIO;
-        }
         return sync.get();
     }
 
     private Result syncAll() {
+        if (program.disk.isFailing()) {
+            return EIO;
+        }
         program.disk.sync();
         return OK;
     }
@@ -100,8 +97,7 @@ public final class SyncCalls {
     private Result syncFile(LinuxProcess process, int fd) {
         OpenFile file = access.file(process, fd);
         if (file != null) {
-            program.disk.fsync(file.disk());
-            return OK;
+            return access.fsync(file);
         }
         return process.hasOpen(fd) ? OK : EBADF;
     }
@@ -109,6 +105,9 @@ public final class SyncCalls {
     private Result syncMemory(LinuxProcess process, long from, long to) {
         if (from % SharedMemory.PAGE != 0) {
             return EINVAL;
+        }
+        if (program.disk.isFailing()) {
+            return EIO;
         }
         long mapped = 0;
         for (MemoryMap.Region region : MemoryMap.of(process.hostPid)) {
