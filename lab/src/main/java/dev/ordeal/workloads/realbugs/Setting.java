@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.realbugs;
 
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
@@ -116,7 +117,8 @@ public record Setting(
 
     private Scenario scenario(RunSpec spec) {
         return Scenario.of(spec, Conditions.calm(SimulatedSystems.tuning(system)))
-                .with(RunPlan.of(spec, OperationMix.NONE, new FaultPace(lasting, 1)));
+                .with(RunPlan.of(spec, OperationMix.NONE, new FaultPace(lasting, 1)))
+                .withDisk(DiskKind.drawn(spec.seed()));
     }
 
     /// The command that repeats the run. With longer faults that is `ordeal real-bugs`, because `ordeal run` cannot set their

@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
@@ -163,7 +164,7 @@ final class PlanJsonTest {
     void writesReadableText() {
         assertThat(PlanJson.write(small()).lines())
                 .hasSizeLessThan(56)
-                .contains("{", "  \"version\": 4,", "    \"workload\": \"register\",")
+                .contains("{", "  \"version\": 5,", "    \"workload\": \"register\",")
                 .anyMatch(line ->
                         line.startsWith("    {\"id\": 1, \"atNanos\": ")
                                 && line.contains("\"fault\": \"kill ")
@@ -171,11 +172,23 @@ final class PlanJsonTest {
                                         "\"course\": {\"kind\": \"killed\", \"nodes\": [\"n2\"]}, \"moment\": null}"));
     }
 
+    @Test
+    void aPlanKeepsItsKindOfDiskAndOneOfVersionFourIsLenient() {
+        Scenario strict = small().on(RunSpec.ClusterKind.VIRTUAL).withDisk(DiskKind.STRICT);
+        String text = PlanJson.write(strict);
+        String older = text.replace("5,\n  \"disk\": \"strict\"", "4");
+
+        assertThat(PlanJson.read(text).withSeed(7).withClients(3).disk())
+                .isEqualTo(DiskKind.STRICT);
+        assertThat(PlanJson.read(older)).isEqualTo(strict.withDisk(DiskKind.LENIENT));
+        assertThat(strict.on(RunSpec.ClusterKind.JVM).disk()).isEqualTo(DiskKind.LENIENT);
+    }
+
     static Stream<Arguments> bad() {
         return Stream.of(
-                arguments("\"version\": 4", "\"version\": 5", "version 5"),
-                arguments("\"version\": 4", "\"version\": 1", "version 1"),
-                arguments("\"version\": 4,", "", "does not begin with its version"),
+                arguments("\"version\": 5", "\"version\": 6", "version 6"),
+                arguments("\"version\": 5", "\"version\": 1", "version 1"),
+                arguments("\"version\": 5,", "", "does not begin with its version"),
                 arguments("\"register\"", "\"registre\"", "spec.workload: there is no workload"),
                 arguments("\"register\"", "null", "spec.workload: "),
                 arguments("\"nodes\": 3", "\"nodes\": 12", "spec: --nodes must be 1 to 9, not 12"),
@@ -258,7 +271,7 @@ final class PlanJsonTest {
                         new Arrival(5, 4, Operation.declare("round 1", List.of("a", "b"))));
         String old =
                 PlanJson.write(scenario.withArrivals(arrivals))
-                        .replace("\"version\": 4", "\"version\": 2")
+                        .replace("\"version\": 5", "\"version\": 2")
                         .replace("    \"stragglers\": 0.0,\n", "")
                         .replace(", \"moment\": null", "")
                         .replace("    \"system\": \"ordeal-raft\",\n", "")

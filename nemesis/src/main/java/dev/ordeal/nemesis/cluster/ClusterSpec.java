@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 /// @param startTimeout the time that starting nodes get; they get more while they make progress ([StartPatience])
 /// @param allowed texts of [LogRules][dev.ordeal.nemesis.system.LogRules]: a failure of a node with one of them is to be expected
 /// @param notes receives sentences for the user, such as what the cluster found left over from an earlier run; called on any thread
+/// @param diskKind of simulated Linux machines; other clusters ignore it
 public record ClusterSpec(
         int nodes,
         Path directory,
@@ -27,7 +28,8 @@ public record ClusterSpec(
         boolean disks,
         Duration startTimeout,
         List<String> allowed,
-        Consumer<String> notes) {
+        Consumer<String> notes,
+        DiskKind diskKind) {
     public static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     /// The greatest number of nodes on one machine.
@@ -42,6 +44,30 @@ public record ClusterSpec(
         allowed = List.copyOf(allowed);
     }
 
+    /// A specification with lenient disks.
+    public ClusterSpec(
+            int nodes,
+            Path directory,
+            TestedSystem system,
+            long seed,
+            boolean clocks,
+            boolean disks,
+            Duration startTimeout,
+            List<String> allowed,
+            Consumer<String> notes) {
+        this(
+                nodes,
+                directory,
+                system,
+                seed,
+                clocks,
+                disks,
+                startTimeout,
+                allowed,
+                notes,
+                DiskKind.LENIENT);
+    }
+
     /// A specification whose random parts need not be repeatable.
     public ClusterSpec(int nodes, Path directory, TestedSystem system) {
         this(nodes, directory, system, 1);
@@ -53,27 +79,68 @@ public record ClusterSpec(
 
     public ClusterSpec withClocks() {
         return new ClusterSpec(
-                nodes, directory, system, seed, true, disks, startTimeout, allowed, notes);
+                nodes,
+                directory,
+                system,
+                seed,
+                true,
+                disks,
+                startTimeout,
+                allowed,
+                notes,
+                diskKind);
     }
 
     public ClusterSpec withDisks() {
         return new ClusterSpec(
-                nodes, directory, system, seed, clocks, true, startTimeout, allowed, notes);
+                nodes,
+                directory,
+                system,
+                seed,
+                clocks,
+                true,
+                startTimeout,
+                allowed,
+                notes,
+                diskKind);
+    }
+
+    public ClusterSpec withDiskKind(DiskKind kind) {
+        return new ClusterSpec(
+                nodes, directory, system, seed, clocks, disks, startTimeout, allowed, notes, kind);
     }
 
     public ClusterSpec withStartTimeout(Duration timeout) {
         return new ClusterSpec(
-                nodes, directory, system, seed, clocks, disks, timeout, allowed, notes);
+                nodes, directory, system, seed, clocks, disks, timeout, allowed, notes, diskKind);
     }
 
     public ClusterSpec allowing(List<String> failures) {
         return new ClusterSpec(
-                nodes, directory, system, seed, clocks, disks, startTimeout, failures, notes);
+                nodes,
+                directory,
+                system,
+                seed,
+                clocks,
+                disks,
+                startTimeout,
+                failures,
+                notes,
+                diskKind);
     }
 
     public ClusterSpec withNotes(Consumer<String> reader) {
         return new ClusterSpec(
-                nodes, directory, system, seed, clocks, disks, startTimeout, allowed, reader);
+                nodes,
+                directory,
+                system,
+                seed,
+                clocks,
+                disks,
+                startTimeout,
+                allowed,
+                reader,
+                diskKind);
     }
 
     public List<NodeId> ids() {

@@ -3,14 +3,17 @@ package dev.ordeal.nemesis.jvm;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.virtual.agent.points.JvmEquipment;
 import dev.ordeal.virtual.world.Equipment;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Runs programs of any kind as nodes, each on a simulated machine with an address, a disk and a clock of its own.
 final class LinuxHost extends VirtualHost {
@@ -43,6 +46,9 @@ final class LinuxHost extends VirtualHost {
         Installation installation = installation(launch);
         installation.folders().forEach((view, folder) -> machine.shows(folder, view));
         Map<String, String> variables = installation.variables(launch.environment());
+        if (spec.diskKind() == DiskKind.STRICT) {
+            simulation().world.net.host(node.name()).disk.makeStrict();
+        }
         LinuxNode started = new LinuxNode(log);
         try {
             started.add(
@@ -61,6 +67,20 @@ final class LinuxHost extends VirtualHost {
             throw new ClusterException(node + " cannot be started: " + e.getMessage(), e);
         }
         return started;
+    }
+
+    @Override
+    public synchronized void close() {
+        super.close();
+        Map<String, List<String>> nodesByEffect = new TreeMap<>();
+        for (NodeId node : new TreeSet<>(started())) {
+            for (String effect : machine(node).disk.strictEffects()) {
+                nodesByEffect.computeIfAbsent(effect, first -> new ArrayList<>()).add(node.name());
+            }
+        }
+        Path file = spec.directory().resolve(DiskKind.STRICT_EFFECTS);
+        nodesByEffect.forEach((effect, nodes) ->
+                Program.append(file, String.join(", ", nodes) + ": " + effect + "\n"));
     }
 
     private Installation installation(Launch launch) {

@@ -141,7 +141,8 @@ public record RunFacts(
         }
         String there = "--cluster process";
         String replaced = command.replaceFirst("--cluster (one-jvm|jvms?|virtual)", there);
-        return Optional.of(replaced.equals(command) ? command + " " + there : replaced);
+        String whole = replaced.equals(command) ? command + " " + there : replaced;
+        return Optional.of(whole.replaceFirst(" --disk (strict|lenient)", ""));
     }
 
     /// The same run as one of a search.

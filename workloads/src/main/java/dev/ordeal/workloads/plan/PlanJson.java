@@ -36,6 +36,7 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
@@ -63,13 +64,14 @@ import org.jspecify.annotations.Nullable;
 /// The names of record components are the names of the fields, so a new component or kind of fault needs no change here. Increase
 /// [#VERSION] if an older Ordeal would misread the new form.
 public final class PlanJson {
-    static final int VERSION = 4;
+    static final int VERSION = 5;
 
     /// The oldest version that this class reads. It has no field for the system, and other names for the arguments of operations.
-    /// Version 3 has no retries, no limits of sessions and files, no stragglers, and no strikes that wait for a moment.
+    /// Version 3 has no retries, no limits of sessions and files, no stragglers, and no strikes that wait for a moment. Version 4 has no
+    /// kind of disk.
     private static final int MIN_VERSION = 2;
 
-    /// The settings of nodes that only version 4 has.
+    /// The settings of nodes that came with version 4.
     private static final List<String> ADDED = List.of("maxSessions", "segmentBytes");
 
     /// The settings that a plan of this version may lack, because they are newer. Without them, the usual ones hold.
@@ -121,6 +123,7 @@ public final class PlanJson {
 
     private record PlanFile(
             int version,
+            DiskKind disk,
             RunSpec spec,
             JsonNode conditions,
             List<Delivery> deliveries,
@@ -184,7 +187,8 @@ public final class PlanJson {
     /// For the types that are written as one word, and for operations and courses.
     private static SimpleModule words() {
         SimpleModule words = new SimpleModule();
-        for (Class<?> type : List.of(NodeId.class, Duration.class, ClusterKind.class)) {
+        for (Class<?> type :
+                List.of(NodeId.class, Duration.class, ClusterKind.class, DiskKind.class)) {
             words.addSerializer(type, ToStringSerializer.instance);
         }
         words.addDeserializer(NodeId.class, word(NodeId::new));
@@ -194,6 +198,8 @@ public final class PlanJson {
                 Workload.class, word(it -> known(Workload.named(it), "workload", it)));
         words.addDeserializer(
                 ClusterKind.class, word(it -> known(ClusterKind.named(it), "cluster", it)));
+        words.addDeserializer(
+                DiskKind.class, word(it -> known(DiskKind.named(it), "kind of disk", it)));
         words.addDeserializer(Operation.class, deserializer(PlanJson::operation));
         words.addSerializer(Course.class, new CourseSerializer());
         words.addDeserializer(Course.class, deserializer(PlanJson::course));
@@ -296,6 +302,7 @@ public final class PlanJson {
         PlanFile file =
                 new PlanFile(
                         VERSION,
+                        scenario.disk(),
                         scenario.spec(),
                         ConditionsJson.tree(scenario.conditions()),
                         scenario.deliveries(),
@@ -306,6 +313,9 @@ public final class PlanJson {
         try {
             ObjectNode tree = JSON.valueToTree(file);
             tree.set("spec", OptionsJson.written(scenario.spec()));
+            if (!scenario.spec().cluster().hasDiskKinds()) {
+                tree.remove("disk");
+            }
             return lines(tree);
         } catch (JacksonException e) {
             throw new IllegalStateException("this plan cannot be written", e);
@@ -321,7 +331,7 @@ public final class PlanJson {
             Tuning tuning = SimulatedSystems.tuning(it.spec.system());
             Conditions conditions = ConditionsJson.read(it.conditions, tuning.getClass());
             RunPlan plan = new RunPlan(it.arrivals, it.strikes, it.demands, it.finalReads);
-            return new Scenario(it.spec, conditions, it.deliveries, plan);
+            return new Scenario(it.spec, conditions, it.deliveries, plan, it.disk);
         } catch (JacksonException e) {
             throw new IllegalArgumentException(problem(e), e);
         }
@@ -329,12 +339,13 @@ public final class PlanJson {
 
     /// Adds what a plan leaves out: empty lists of retries, and what older versions do not have.
     private static JsonNode completed(JsonNode plan) {
+        ((ObjectNode) plan).putIfAbsent("disk", TextNode.valueOf(DiskKind.LENIENT.toString()));
         complete(plan.path("arrivals"), "retries", JSON.createArrayNode());
         complete(plan.path("strikes"), "moment", NullNode.instance);
         if (plan.path("spec") instanceof ObjectNode spec) {
             OptionsJson.complete(spec);
         }
-        if (plan.path("version").intValue() < VERSION
+        if (plan.path("version").intValue() < 4
                 && plan.path("spec") instanceof ObjectNode spec
                 && plan.path("conditions") instanceof ObjectNode conditions) {
             spec.putIfAbsent("system", TextNode.valueOf(RunSpec.DEFAULT_SYSTEM));
@@ -400,6 +411,10 @@ public final class PlanJson {
         StringBuilder text = new StringBuilder("{\n  \"version\": " + plan.remove("version"));
         for (Map.Entry<String, JsonNode> field : plan.properties()) {
             JsonNode all = field.getValue();
+            if (all.isValueNode()) {
+                text.append(",\n  \"").append(field.getKey()).append("\": ").append(all);
+                continue;
+            }
             List<String> lines = new ArrayList<>();
             for (JsonNode each : all.isArray() ? all : List.<JsonNode>of()) {
                 lines.add("\n    " + LINE.writeValueAsString(each));

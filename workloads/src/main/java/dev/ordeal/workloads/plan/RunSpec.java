@@ -81,6 +81,11 @@ public record RunSpec(
             return this == JVM || this == JVMS || this == VIRTUAL;
         }
 
+        /// Whether its disks can be strict or lenient.
+        public boolean hasDiskKinds() {
+            return this == JVMS || this == VIRTUAL;
+        }
+
         /// The time limit for a healed cluster to answer, and again for its nodes to agree. An election takes at most a second,
         /// but a loaded machine needs more. A simulated cluster may need longer, because its seed may allow only small messages,
         /// one at a time; in virtual time, waiting costs nothing.

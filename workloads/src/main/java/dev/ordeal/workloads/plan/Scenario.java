@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.simulated.Conditions;
@@ -25,11 +26,17 @@ import org.jspecify.annotations.Nullable;
 /// @param conditions the network, disks and clocks of a simulated cluster; ignored on a real one
 /// @param deliveries the planned deliveries of single messages on a simulated cluster, which override the conditions; those of a
 /// link are in the order of their message numbers
+/// @param disk lenient on a cluster that has no [kinds of disk][RunSpec.ClusterKind#hasDiskKinds]
 public record Scenario(
-        RunSpec spec, Conditions conditions, List<Delivery> deliveries, RunPlan plan) {
+        RunSpec spec,
+        Conditions conditions,
+        List<Delivery> deliveries,
+        RunPlan plan,
+        DiskKind disk) {
     /// @throws IllegalArgumentException with a message of one line, if the plan does not fit the cluster
     public Scenario {
         deliveries = List.copyOf(deliveries);
+        disk = spec.cluster().hasDiskKinds() ? disk : DiskKind.LENIENT;
         Set<NodeId> nodes = new TreeSet<>(NodeId.first(spec.nodes()));
         for (Strike strike : plan.strikes()) {
             Course course = strike.course();
@@ -68,6 +75,11 @@ public record Scenario(
         }
     }
 
+    /// A scenario with lenient disks.
+    public Scenario(RunSpec spec, Conditions conditions, List<Delivery> deliveries, RunPlan plan) {
+        this(spec, conditions, deliveries, plan, DiskKind.LENIENT);
+    }
+
     public static Scenario of(RunSpec spec, Conditions conditions) {
         return new Scenario(spec, conditions, List.of(), RunPlan.of(spec));
     }
@@ -81,11 +93,11 @@ public record Scenario(
     }
 
     public Scenario on(RunSpec.ClusterKind kind) {
-        return new Scenario(spec.on(kind), conditions, deliveries, plan);
+        return new Scenario(spec.on(kind), conditions, deliveries, plan, disk);
     }
 
     public Scenario of(String system) {
-        return new Scenario(spec.of(system), conditions, deliveries, plan);
+        return new Scenario(spec.of(system), conditions, deliveries, plan, disk);
     }
 
     /// The same scenario with this planted bug instead; null: none.
@@ -97,12 +109,16 @@ public record Scenario(
         return with(spec, other);
     }
 
+    public Scenario withDisk(DiskKind kind) {
+        return new Scenario(spec, conditions, deliveries, plan, kind);
+    }
+
     public Scenario under(Conditions others) {
-        return new Scenario(spec, others, deliveries, plan);
+        return new Scenario(spec, others, deliveries, plan, disk);
     }
 
     public Scenario delivering(List<Delivery> others) {
-        return new Scenario(spec, conditions, others, plan);
+        return new Scenario(spec, conditions, others, plan, disk);
     }
 
     /// The same plan with another seed for the random decisions during the run.
@@ -166,6 +182,6 @@ public record Scenario(
     }
 
     private Scenario with(RunSpec other, RunPlan otherPlan) {
-        return new Scenario(other, conditions, deliveries, otherPlan);
+        return new Scenario(other, conditions, deliveries, otherPlan, disk);
     }
 }

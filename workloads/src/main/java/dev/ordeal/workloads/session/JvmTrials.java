@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
@@ -35,24 +36,25 @@ public final class JvmTrials implements Trials {
     public Simulation.Outcome run(Scenario scenario, List<String> checks) {
         SimulatedJvm jvm = SimulatedJvm.idleOrNew(options);
         boolean isNew = jvm.isNew();
-        Simulation.Outcome outcome = run(jvm, scenario, checks);
+        Simulation.Outcome outcome = run(jvm, scenario, checks, ClusterSpec.START_TIMEOUT);
         jvm.release();
         if (isNew || outcome.judgement().violated().isEmpty()) {
             return outcome;
         }
         try (SimulatedJvm fresh = SimulatedJvm.start(options)) {
-            return run(fresh, scenario, checks);
+            return run(fresh, scenario, checks, ClusterSpec.START_TIMEOUT);
         }
     }
 
-    private static Simulation.Outcome run(
-            SimulatedJvm jvm, Scenario scenario, List<String> checks) {
+    /// Carries out a run and judges it. No record stays.
+    static Simulation.Outcome run(
+            SimulatedJvm jvm, Scenario scenario, List<String> checks, Duration startTimeout) {
         RunDirectory directory = temporary();
         try {
             OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault());
             directory.write(Session.facts(scenario.spec(), checks, 0, now, "", List.of()));
             CheckPrograms.write(directory, scenario.spec().checkPrograms());
-            long nanos = jvm.run(scenario, ClusterSpec.START_TIMEOUT, directory, null).nanos();
+            long nanos = jvm.run(scenario, startTimeout, directory, null).nanos();
             RecordDigests.write(directory);
             RunRecord record = JudgedRun.record(directory);
             Judgement judgement = new Judge().judge(record, Bounds.defaults());

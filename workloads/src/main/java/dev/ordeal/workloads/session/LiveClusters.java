@@ -59,11 +59,17 @@ public final class LiveClusters {
     static ClusterSpec spec(Scenario scenario, Path directory) {
         RunSpec spec = scenario.spec();
         ClusterSpec wanted =
-                new ClusterSpec(spec.nodes(), directory, system(scenario), spec.seed());
+                new ClusterSpec(spec.nodes(), directory, system(scenario), spec.seed())
+                        .withDiskKind(scenario.disk());
         if (scenario.plan().needs(Control.CLOCK)) {
             wanted = wanted.withClocks();
         }
-        return OF_DISKS.stream().anyMatch(scenario.plan()::needs) ? wanted.withDisks() : wanted;
+        return needsDisks(scenario) ? wanted.withDisks() : wanted;
+    }
+
+    /// Whether one of its strikes hits a disk or its power.
+    public static boolean needsDisks(Scenario scenario) {
+        return OF_DISKS.stream().anyMatch(scenario.plan()::needs);
     }
 
     private static TestedSystem system(Scenario scenario) {

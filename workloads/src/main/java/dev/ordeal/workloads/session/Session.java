@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.session;
 
 import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.checker.history.Printable;
@@ -322,6 +323,7 @@ public final class Session {
     private void writeNotes(List<String> more) {
         Scenario possible = Objects.requireNonNull(adapted);
         List<String> sentences = new ArrayList<>(reservations(possible.spec()));
+        DiskNotes.kind(possible).ifPresent(sentences::add);
         ChangedFiles.sentence(directory.nodes()).ifPresent(sentences::add);
         sentences.addAll(more);
         directory.write(facts(possible.spec(), 0, sentences));
@@ -360,7 +362,7 @@ public final class Session {
             throw e;
         }
         if (doubt.isEmpty()) {
-            return noted(judged, List.of());
+            return noted(judged, DiskNotes.ofViolation(run.scenario(), directory, this::verdictOf));
         }
         writeNotes(List.of());
         if (!run.isInNewJvm() && !endWith(null)) {
@@ -378,6 +380,17 @@ public final class Session {
 
     private static boolean isViolated(JudgedRun judged) {
         return judged.exitCode() == ExitCode.VIOLATED.number();
+    }
+
+    /// Tries a variant of the scenario.
+    private Verdict verdictOf(Scenario variant) {
+        try (SimulatedJvm jvm = newJvm()) {
+            return JvmTrials.run(jvm, variant, checks(variant.spec()), startTimeout)
+                    .judgement()
+                    .verdict();
+        } catch (ClusterException e) {
+            return new Verdict.Undecided(Failure.inOneLine(e));
+        }
     }
 
     /// An interrupt ends it.

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.run;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystem;
@@ -15,6 +16,7 @@ import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.Disturbance;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -88,6 +90,7 @@ public final class ReplayCommand extends OrdealCommand {
                             + " both.")
     private @Nullable String at;
 
+    @Mixin private DiskOption disk;
     @Mixin private RecordOptions record;
 
     @Override
@@ -105,7 +108,7 @@ public final class ReplayCommand extends OrdealCommand {
                 record.messages().println(ANOTHER_RUN);
             }
         }
-        String repeat = Program.command("replay", Plans.file(plan)) + onCluster;
+        String repeat = Program.command("replay", Plans.file(plan)) + onCluster + disk.typed();
         WrongArgument.when(at != null && debug == null, "--at is for --debug 5005");
         if (debug != null) {
             WrongArgument.when(
@@ -115,7 +118,14 @@ public final class ReplayCommand extends OrdealCommand {
             WrongArgument.when(debug < 1 || debug > 65_535, "--debug must be a port, such as 5005");
             record.debuggedAt(debug, at == null ? 0 : nanos(at));
         }
-        return record.carryOut(recorded.on(kind), repeat, this::repeatable);
+        Scenario scenario = disk.applyTo(recorded.on(kind));
+        if (recorded.disk() == DiskKind.STRICT
+                && !kind.hasDiskKinds()
+                && LiveClusters.needsDisks(recorded)) {
+            record.messages()
+                    .println("not repeated: the strict disk, which needs --cluster virtual");
+        }
+        return record.carryOut(scenario, repeat, this::repeatable);
     }
 
     /// The time of the run that the user names.

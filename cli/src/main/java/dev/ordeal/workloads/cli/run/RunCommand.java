@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.cli.run;
 
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.sim.SimulatedCluster;
@@ -248,6 +249,7 @@ public final class RunCommand extends OrdealCommand {
                     "Plant this bug in every node, if the system brings bugs, as ordeal-raft does. A wrong ID lists all of them.")
     private @Nullable String bug;
 
+    @Mixin private DiskOption disk;
     @Mixin private SystemOptions systemOptions;
 
     @Option(
@@ -334,7 +336,7 @@ public final class RunCommand extends OrdealCommand {
         WrongArgument.when(
                 !pace.isEmpty() && !spec.faults().isEmpty() && scenario.plan().strikes().isEmpty(),
                 "no fault of --pace fits into --time: use a longer time, or shorter faults");
-        return scenario;
+        return disk.applyTo(scenario.withDisk(DiskKind.drawn(spec.seed())));
     }
 
     private FaultPace faultPace() {

@@ -156,6 +156,47 @@ final class VirtualRunIT {
         assertThat(err.toString()).containsPattern("Error: .+ a limit of virtual time: .*socket");
     }
 
+    /// The node checks its state at each start, and replaces it without an fsync of the new file.
+    @Test
+    void aViolationThatNeedsTheStrictDiskSaysSo() throws IOException {
+        assertThat(ordeal("init", "--example", folder.resolve("store").toString())).isZero();
+        beforeServer(
+                """
+                import os
+                if not os.path.exists("state"): os.system("printf whole > state; sync")
+                if open("state").read() != "whole": print("panic: torn state", flush=True)
+                os.system("printf whole > new; mv new state; sync .")
+                """);
+
+        int exitCode =
+                run(
+                        "--nodes=1",
+                        "--time=5s",
+                        "--rate=10",
+                        "--seed=1",
+                        "--faults=power:all",
+                        "--disk=strict",
+                        "--ignore=linearizable register");
+
+        assertThat(exitCode).as("%s%s", out, err).isEqualTo(1);
+        assertThat(out.toString())
+                .contains(
+                        "panic: torn state",
+                        "the disks are strict",
+                        "violation needs the strict disk")
+                .containsPattern("n1: .* rename over state, .*XFS, btrfs");
+    }
+
+    @Test
+    void aStartThatDaemonizesKeepsWorking() throws IOException {
+        assertThat(ordeal("init", "--example", folder.resolve("store").toString())).isZero();
+        beforeServer("import os; os._exit(0) if os.fork() else os.setsid()");
+
+        assertThat(run("--nodes=1", "--time=3s", "--rate=20", "--seed=1", "--faults=kill:all"))
+                .as("%s%s", out, err)
+                .isZero();
+    }
+
     private void beforeServer(String python) throws IOException {
         Path server = folder.resolve("store/server.py");
         Files.writeString(server, python + "\n" + Files.readString(server));

@@ -1,0 +1,43 @@
+package dev.ordeal.workloads.cli.run;
+
+import dev.ordeal.nemesis.cluster.DiskKind;
+import dev.ordeal.workloads.cli.terminal.Choices;
+import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.plan.Scenario;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The option of `run` and `replay` that fixes the kind of disk.
+final class DiskOption {
+    @Option(
+            names = "--disk",
+            paramLabel = "KIND",
+            description = {
+                "The disks of --cluster virtual under the faults power and disk. Default: the seed draws one, and a plan keeps its own.",
+                "strict: they leave what ext4, XFS or btrfs can leave.",
+                "lenient: any sync makes all earlier names safe, and a write fails whole."
+            })
+    private @Nullable String name;
+
+    /// The scenario with the chosen disks; without the option, as it is.
+    Scenario applyTo(Scenario scenario) {
+        if (name == null) {
+            return scenario;
+        }
+        new Choices(() -> Stream.of(DiskKind.values()).map(DiskKind::toString).toList())
+                .requireFor("--disk", name);
+        DiskKind kind = DiskKind.named(name).orElseThrow();
+        Scenario chosen = scenario.withDisk(kind);
+        WrongArgument.when(
+                !scenario.spec().cluster().isVirtual() || chosen.disk() != kind,
+                "--disk %s needs --cluster virtual",
+                name);
+        return chosen;
+    }
+
+    /// The end of a command line that has this option.
+    String typed() {
+        return name == null ? "" : " --disk " + name;
+    }
+}
