@@ -30,17 +30,24 @@ final class Table {
                     "timeStamp", "start_ms",
                     "elapsed", "duration_ms",
                     "label", "op",
-                    "responseCode", "status",
+                    "responseCode", "http_status",
                     "threadName", "client");
 
     /// The same for k6, which measures a request when it ends.
     private static final Map<String, String> K6 =
             Map.of(
-                    "timestamp", "end",
-                    "metric_value", "duration_ms",
-                    "method", "op",
-                    "url", "key",
-                    "vu", "client");
+                    "timestamp",
+                    "end",
+                    "metric_value",
+                    "duration_ms",
+                    "method",
+                    "op",
+                    "url",
+                    "key",
+                    "status",
+                    "http_status",
+                    "vu",
+                    "client");
 
     private static final String METRIC = "metric_name";
 
@@ -130,6 +137,7 @@ final class Table {
                 fields.put(known.getOrDefault(name, name), row.get(i));
             }
         }
+
         fields.entrySet().removeIf(field -> field.getKey().isEmpty() || field.getValue().isBlank());
         if (k6 && fields.getOrDefault("end", "").matches("\\d{1,10}")) {
             // In whole seconds, so that the request ended somewhere in this one.
@@ -181,6 +189,7 @@ final class Table {
         List<String> cells = new ArrayList<>();
         StringBuilder cell = new StringBuilder();
         boolean quoted = false;
+        int quotedLength = 0;
         int c = in.read();
         if (c < 0) {
             return cells;
@@ -193,21 +202,26 @@ final class Table {
                     cell.append('"');
                 } else {
                     in.reset();
+                    quotedLength = cell.length();
                 }
             } else if (c == '"' && cell.isEmpty()) {
                 quoted = true;
             } else if (c == separator && !quoted) {
-                cells.add(text(cell));
-            } else if (c != '\r' || quoted) {
+                cells.add(text(cell, quotedLength));
+                quotedLength = 0;
+            } else if (quoted || c != ' ' || !cell.isEmpty()) {
                 cell.append((char) c);
             }
         }
-        cells.add(text(cell));
+
+        cells.add(text(cell, quotedLength));
         return cells;
     }
 
-    private String text(StringBuilder cell) {
-        String text = cell.toString();
+    /// Blanks around a cell count only inside quotes.
+    private String text(StringBuilder cell, int quotedLength) {
+        String text =
+                cell.substring(0, quotedLength) + cell.substring(quotedLength).stripTrailing();
         cell.setLength(0);
         // Where semicolons separate the cells, commas stand in numbers.
         return separator == ';' && COMMA.matcher(text).matches() ? text.replace(',', '.') : text;

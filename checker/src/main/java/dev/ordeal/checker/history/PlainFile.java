@@ -31,7 +31,7 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /// A file in UTF-8 without compression, as the readers need it: the file itself, or an unpacked or converted copy (gzip, zstd,
-/// UTF-16), or the [files of several clients][ClientFiles] one after the other. Closing it deletes the copy.
+/// UTF-16, CR), or the [files of several clients][ClientFiles] one after the other. Closing it deletes the copy.
 record PlainFile(Path path, boolean copied) implements AutoCloseable {
     private static final int GZIP = 0x1F8B;
     private static final int ZSTD = 0x28B5;
@@ -41,6 +41,41 @@ record PlainFile(Path path, boolean copied) implements AutoCloseable {
 
     /// @throws HistoryFormatException if it is damaged
     static PlainFile of(Path file) {
+        PlainFile plain = inUtf8(file);
+        try {
+            if (!endsLinesWithCr(plain.path)) {
+                return plain;
+            }
+            try (plain) {
+                return copy(out -> writeWithLf(plain.path, out));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Whether the first line ends with CR alone, as spreadsheets on a Mac save it.
+    private static boolean endsLinesWithCr(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            String head = new String(in.readNBytes(CHUNK), StandardCharsets.ISO_8859_1);
+            int cr = head.indexOf('\r');
+            int lf = head.indexOf('\n');
+            return cr >= 0 && (lf < 0 || lf > cr + 1);
+        }
+    }
+
+    private static void writeWithLf(Path file, OutputStream out) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            for (byte[] some = in.readNBytes(CHUNK); some.length > 0; some = in.readNBytes(CHUNK)) {
+                for (int i = 0; i < some.length; i++) {
+                    some[i] = some[i] == '\r' ? (byte) '\n' : some[i];
+                }
+                out.write(some);
+            }
+        }
+    }
+
+    private static PlainFile inUtf8(Path file) {
         try {
             if (Files.isDirectory(file)) {
                 return joined(ClientFiles.in(file));
