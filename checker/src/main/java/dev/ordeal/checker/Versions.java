@@ -7,6 +7,7 @@ import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.linear.Part;
 import dev.ordeal.checker.model.Access;
 import dev.ordeal.checker.model.Model;
+import dev.ordeal.checker.model.WatchedRegister;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -28,6 +29,9 @@ import java.util.stream.IntStream;
 record Versions(History history, Model<?> model) {
     /// Two operations whose versions contradict every linearization.
     static Optional<Evidence> contradiction(History history, Model<?> model) {
+        if (model instanceof WatchedRegister) {
+            return WatchRevisions.contradiction(history);
+        }
         if (!given(history) || model.accesses().isEmpty()) {
             return Optional.empty();
         }
