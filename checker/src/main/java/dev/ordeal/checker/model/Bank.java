@@ -4,20 +4,24 @@ import static dev.ordeal.checker.model.OwnModel.only;
 
 import dev.ordeal.checker.history.Result;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Accounts with transfers between them: `transfer` with `{"from": a, "to": b, "amount": n}`, `read` of all accounts and balances
-/// as a map, and `write` of some balances. No transfer makes a balance negative. If the initial balances are unknown, the first
-/// read in an order determines them.
+/// as a map or as a list by account number, and `write` of some balances. If the initial balances are unknown, the first read in an
+/// order determines them.
+///
+/// @param overdraft whether a balance may be negative
 @Knows(
         writes = "transfer write",
         takes = "read",
         also = {"read: get balances", "transfer: move pay"},
         replies = "ENTRIES: read")
-public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.Accounts> {
+public record Bank(String name, Bank.Accounts initial, boolean overdraft)
+        implements OwnModel<Bank.Accounts> {
     /// The amounts by account: balances, or if these are not known, only the changes by transfers so far.
     public record Accounts(boolean known, Map<String, Long> amounts) implements SharedState {
         public Accounts {
@@ -39,6 +43,10 @@ public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.
         }
     }
 
+    public Bank(String name, Accounts initial) {
+        this(name, initial, false);
+    }
+
     /// A bank with unknown initial balances.
     public Bank(String name) {
         this(name, new Accounts(false, Map.of()));
@@ -46,8 +54,10 @@ public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.
 
     @Override
     public Optional<Model<?>> startingWith(Object value, String named) {
-        return value instanceof Map<?, ?>
-                ? Optional.of(new Bank(named, new Accounts(true, balances("--initial", value))))
+        return value instanceof Map || value instanceof List
+                ? Optional.of(
+                        new Bank(
+                                named, new Accounts(true, balances("--initial", value)), overdraft))
                 : Optional.empty();
     }
 
@@ -64,7 +74,10 @@ public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.
             case "read" ->
                     switch (call.result()) {
                         case Result.Unknown() -> Optional.of(state);
-                        case Result.Value(Object seen) -> read(state, balances(call.f(), seen));
+                        case Result.Value(Object seen) ->
+                                lacksABalance(seen)
+                                        ? Optional.empty()
+                                        : read(state, balances(call.f(), seen));
                     };
             case "transfer" -> transferred(state, call);
             default -> throw new UnknownOperationException(this, call.f());
@@ -85,7 +98,7 @@ public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.
     /// A sum of balances with a weight for each account: of those that a read saw, or by how much a transfer changes it. Otherwise 0.
     public static long checksum(Call call) {
         if (call.f().equals("read")) {
-            return call.answer() instanceof Map<?, ?> seen ? weighted(seen) : 0;
+            return byAccount(call.answer()) instanceof Map<?, ?> seen ? weighted(seen) : 0;
         }
         return call.argument() instanceof Map<?, ?> order
                         && order.get("amount") instanceof Long amount
@@ -106,15 +119,15 @@ public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.
         return (mixed ^ (mixed >>> 29)) * 0xBF58476D1CE4E5B9L;
     }
 
-    private static Optional<Accounts> read(Accounts state, Map<String, Long> seen) {
+    private Optional<Accounts> read(Accounts state, Map<String, Long> seen) {
         if (state.known) {
             return only(seen.equals(state.amounts), state);
         }
-        boolean possible = seen.values().stream().allMatch(balance -> balance >= 0);
+        boolean possible = overdraft || seen.values().stream().allMatch(balance -> balance >= 0);
         return only(possible, new Accounts(true, seen));
     }
 
-    private static Optional<Accounts> transferred(Accounts state, Call call) {
+    private Optional<Accounts> transferred(Accounts state, Call call) {
         Object given = call.argument();
         if (!(given instanceof Map<?, ?> order)
                 || !(order.get("amount") instanceof Long amount)
@@ -129,13 +142,40 @@ public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.
         long rest = Objects.requireNonNullElse(before.get(from), 0L) - amount;
         SharedMap<String, Long> debited = before.with(from, rest);
         long credited = Objects.requireNonNullElse(debited.get(to), 0L) + amount;
-        boolean covered = !state.known || (from.equals(to) ? credited : rest) >= 0;
+        boolean covered = overdraft || !state.known || (from.equals(to) ? credited : rest) >= 0;
         return only(covered, new Accounts(state.known, debited.with(to, credited)));
     }
 
+    /// A list of balances, or of pairs of an account and its balance, as a map. Anything else stays as it is.
+    private static @Nullable Object byAccount(@Nullable Object value) {
+        if (!(value instanceof List<?> list)) {
+            return value;
+        }
+        Map<String, @Nullable Object> balances = new HashMap<>();
+        for (Object each : list) {
+            if (each instanceof List<?> pair && pair.size() == 2) {
+                balances.put(String.valueOf(pair.get(0)), pair.get(1));
+            } else {
+                balances.put(String.valueOf(balances.size()), each);
+            }
+        }
+        return balances.size() == list.size() ? balances : list;
+    }
+
+    /// Whether a read shows an account without a balance.
+    public static boolean lacksABalance(@Nullable Object answer) {
+        return byAccount(answer) instanceof Map<?, ?> map
+                && map.values().stream().anyMatch(Bank::isMissing);
+    }
+
+    private static boolean isMissing(@Nullable Object balance) {
+        return Absent.visible(balance) == Absent.ABSENT;
+    }
+
+    /// The balances in the value of an operation, without those that are missing.
     @SuppressWarnings("unchecked") // Each entry is looked at.
-    private static Map<String, Long> balances(String f, Object value) {
-        if (!(value instanceof Map<?, ?> map)) {
+    public static Map<String, Long> balances(String f, @Nullable Object value) {
+        if (!(byAccount(value) instanceof Map<?, ?> map)) {
             throw new IllegalArgumentException(
                     "a " + f + " of a bank has a map of accounts and balances, not " + value);
         }
@@ -144,6 +184,9 @@ public record Bank(String name, Bank.Accounts initial) implements OwnModel<Bank.
         }
         Map<String, Long> balances = new HashMap<>();
         map.forEach((account, balance) -> {
+            if (isMissing(balance)) {
+                return;
+            }
             if (!(balance instanceof Long number)) {
                 throw new IllegalArgumentException(
                         "the balance of " + account + " is no whole number: " + balance);
