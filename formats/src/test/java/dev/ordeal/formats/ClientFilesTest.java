@@ -112,4 +112,17 @@ final class ClientFilesTest {
         write("b.jsonl", 1, "x", 100_000);
         assertThat(ClientFiles.mayBelongTogether(files)).isFalse();
     }
+
+    @Test
+    void namesAloneDoNotMakeOneHistory() throws IOException {
+        write("worker-1.jsonl", 1, "x", 1_000);
+        write("worker-2.jsonl", 1, "x", 100_000);
+        assertThat(ClientFiles.in(folder)).isEmpty();
+        write("worker-2.jsonl", 2, "x", 100_000);
+        assertThat(ClientFiles.doubt(folder)).contains("their times do not overlap");
+        write("worker-2.jsonl", 1, "x", 5_000);
+        assertThat(ClientFiles.doubt(folder)).contains("they name the same client");
+        write("worker-2.jsonl", 2, "x", 5_000);
+        assertThat(ClientFiles.doubt(folder)).isEmpty();
+    }
 }

@@ -8,8 +8,11 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -100,8 +103,48 @@ public final class ClientFiles {
             seen.add(clients);
         }
         boolean together =
-                named || seen.stream().allMatch(one -> seen.stream().anyMatch(one::meets));
+                (named && !areRepetitions(files, seen))
+                        || seen.stream().allMatch(one -> seen.stream().anyMatch(one::meets));
         return together && !seen.isEmpty() ? files : List.of();
+    }
+
+    /// Whether the same clients worked at different times, and no name says that one wrote what another read.
+    private static boolean areRepetitions(List<Path> files, List<Clients> seen) {
+        return !overlap(seen)
+                && !differ(seen)
+                && files.stream()
+                        .noneMatch(file ->
+                                file.getFileName().toString().matches("(?i).*(reader|consumer).*"));
+    }
+
+    /// Why the files [in][#in] a folder may also be histories of their own; empty if their times overlap and their clients differ.
+    public static Optional<String> doubt(Path folder) {
+        List<Clients> seen =
+                in(folder).stream()
+                        .filter(file -> !file.endsWith("operations.json"))
+                        .map(Clients::of)
+                        .filter(Objects::nonNull)
+                        .toList();
+        if (!overlap(seen)) {
+            return Optional.of("their times do not overlap");
+        }
+        return differ(seen) ? Optional.empty() : Optional.of("they name the same client");
+    }
+
+    /// Whether no moment parts the files into earlier and later ones.
+    private static boolean overlap(List<Clients> files) {
+        BigDecimal end = null;
+        for (Clients file : files.stream().sorted(Comparator.comparing(Clients::first)).toList()) {
+            if (end != null && file.first.compareTo(end) > 0) {
+                return false;
+            }
+            end = end == null ? file.last : end.max(file.last);
+        }
+        return true;
+    }
+
+    private static boolean differ(List<Clients> files) {
+        return files.stream().flatMap(file -> file.names.stream()).allMatch(new HashSet<>()::add);
     }
 
     /// Whether names such as `run-1-client-1` and `run-2-client-1` say so.
