@@ -1,10 +1,13 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.commit.Committed;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Vocabulary;
 import dev.ordeal.checker.model.Model;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -14,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Finds checks by their names: ours, then those of other jars. Add a new check as a line here. For one record.
 final class Checks {
     private final String engine;
-    private final Map<String, Finding> linearizable = new HashMap<>();
+    private final Map<List<Object>, Finding> linearizable = new HashMap<>();
     private @Nullable Committed committed;
 
     Checks(String engine) {
@@ -43,7 +46,18 @@ final class Checks {
                             .or(() -> SessionGuarantees.named(name))
                             .or(() -> SequentialCheck.named(name))
                             .or(() -> TransactionCheck.named(name))
-                            .map(Checks::unlessNoneSucceeded)
+                            .or(() ->
+                                    BankSnapshots.bank(name)
+                                            .map(bank ->
+                                                    Check.of(
+                                                            name,
+                                                            (run, bounds) ->
+                                                                    new BankSnapshots(
+                                                                                    bank,
+                                                                                    run.history(),
+                                                                                    bounds.start())
+                                                                            .check())))
+                            .map(Checks::ofClients)
                             .or(() -> foreign(name));
         };
     }
@@ -54,7 +68,7 @@ final class Checks {
 
     private static Optional<Check> data(String name, BiFunction<History, Budget, DataRules> rules) {
         return one(name, (run, budget) -> rules.apply(run.history(), budget).check())
-                .map(Checks::unlessNoneSucceeded);
+                .map(Checks::ofClients);
     }
 
     private Check readBack(ReadBack data) {
@@ -68,15 +82,35 @@ final class Checks {
         return Check.of(
                 check.name(),
                 (run, bounds) ->
-                        linearizable.computeIfAbsent(check.name(), n -> check.check(run, bounds)));
+                        linearizable.computeIfAbsent(
+                                List.of(check.name(), run.history()),
+                                first -> check.check(run, bounds)));
     }
 
     /// For what clients saw.
-    private static Check unlessNoneSucceeded(Check check) {
+    private static Check ofClients(Check check) {
         return Check.of(
                 check.name(),
-                (run, bounds) ->
-                        Overlooked.unlessNoneSucceeded(check.check(run, bounds), run.history()));
+                (run, bounds) -> {
+                    // The assumptions of a run demand more: that each kind of operation succeeded.
+                    boolean isRun = run.expectations().minimumOperations() > 0;
+                    return ofClients(
+                            check,
+                            isRun ? Vocabulary.NONE : KnownOperations.of(check.name()),
+                            run,
+                            bounds);
+                });
+    }
+
+    /// The finding of a check, unless the answers prove nothing or have another meaning.
+    static Finding ofClients(Check check, Vocabulary words, RunRecord run, Bounds bounds) {
+        DoubtfulAnswers answers =
+                new DoubtfulAnswers(
+                        run.history(),
+                        words,
+                        (other, rest) -> check.check(run.with(other), rest),
+                        bounds);
+        return Observations.require(answers.limit(check.check(run, bounds)), run.history(), words);
     }
 
     private static Optional<Check> foreign(String name) {

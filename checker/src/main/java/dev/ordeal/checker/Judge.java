@@ -126,6 +126,6 @@ public final class Judge {
     public Finding linearizable(String check, History history, Model<?> model, Bounds bounds) {
         RunRecord record = new RunRecord(history, List.of(), List.of(check), Expectations.none());
         Check rules = new LinearizableCheck(check, model, engine, new Checks(engine)::committed);
-        return Overlooked.unlessNoneSucceeded(rules.check(record, bounds), history);
+        return Checks.ofClients(rules, model.vocabulary(), record, bounds);
     }
 }

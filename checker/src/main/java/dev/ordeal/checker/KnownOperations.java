@@ -5,8 +5,12 @@ import dev.ordeal.checker.history.Reply;
 import dev.ordeal.checker.history.Vocabulary;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// What readers of histories must know of each check.
 public final class KnownOperations {
@@ -20,7 +24,29 @@ public final class KnownOperations {
 
     /// The words of the check with this name, such as `linearizable register` or `set-full`.
     public static Vocabulary of(String check) {
-        String plain = check.replaceAll("(?s)" + Models.FROM + ".*", "");
+        String[] parts = check.split(Models.FROM, 2);
+        Vocabulary words = ofModel(parts[0]);
+        return parts.length == 1
+                ? words
+                : new Vocabulary(
+                        words.operations(),
+                        words.synonyms(),
+                        words.replies(),
+                        withParts(Start.value(parts[1])).toList());
+    }
+
+    private static Stream<Object> withParts(@Nullable Object value) {
+        Collection<?> parts =
+                switch (value) {
+                    case Map<?, ?> map -> map.values();
+                    case List<?> list -> list;
+                    case null, default -> List.of();
+                };
+        return Stream.concat(
+                Stream.ofNullable(value), parts.stream().flatMap(KnownOperations::withParts));
+    }
+
+    private static Vocabulary ofModel(String plain) {
         if (TransactionCheck.named(plain).isPresent()) {
             return TRANSACTIONS;
         }
@@ -32,7 +58,10 @@ public final class KnownOperations {
     }
 
     private static Optional<Model<?>> model(String check) {
-        for (String level : new String[] {LinearizableCheck.PREFIX, SequentialCheck.SEQUENTIAL}) {
+        for (String level :
+                new String[] {
+                    LinearizableCheck.PREFIX, SequentialCheck.SEQUENTIAL, BankSnapshots.PREFIX
+                }) {
             if (check.startsWith(level)) {
                 return Models.named(check.substring(level.length()));
             }

@@ -13,6 +13,7 @@ import dev.ordeal.checker.linear.Linearizability;
 import dev.ordeal.checker.linear.Linearizability.PartResult;
 import dev.ordeal.checker.linear.Part;
 import dev.ordeal.checker.linear.Verifier;
+import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Call;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
@@ -111,7 +112,7 @@ record LinearizableCheck(
         List<String> overlooked = new ArrayList<>();
         Verdict verdict =
                 !named.isEmpty()
-                        ? violated(named)
+                        ? violated(named, run)
                         : !open.isEmpty()
                                 ? new Verdict.Undecided(open.getFirst().sentence(), open)
                                 : ordered(run, witnesses, operations, overlooked, bounds);
@@ -133,10 +134,13 @@ record LinearizableCheck(
                 .formatted(what, why, way.order().length, part.operations());
     }
 
-    private static Verdict violated(List<Evidence> evidence) {
+    private Verdict violated(List<Evidence> evidence, RunRecord run) {
         int others = evidence.size() - 1;
         String more =
                 others == 0 ? "" : " (and %s)".formatted(Descriptions.many(others, "more key"));
+        if (model instanceof Bank bank && run.expectations().minimumOperations() == 0) {
+            more += BankSnapshots.overdraftHint(bank, run.history());
+        }
         return new Verdict.Violated(evidence.getFirst().sentence() + more, evidence);
     }
 

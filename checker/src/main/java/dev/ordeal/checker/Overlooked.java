@@ -6,26 +6,14 @@ import dev.ordeal.checker.history.Values;
 import dev.ordeal.checker.model.Access;
 import dev.ordeal.checker.model.Call;
 import dev.ordeal.checker.model.Model;
+import dev.ordeal.checker.model.WatchedRegister;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Warns about a valid history that proves little: reads have no values, or the model ignores the responses of writes. One in which
-/// no operation succeeded proves nothing, and is undecided, as such a run is.
+/// Warns about a valid history that proves little: reads have no values, or the model ignores the responses of writes.
 final class Overlooked {
     private Overlooked() {}
-
-    /// The same finding, but undecided where it is valid and no operation succeeded.
-    static Finding unlessNoneSucceeded(Finding finding, History history) {
-        if (!(finding.verdict() instanceof Verdict.Valid)
-                || IntStream.range(0, history.size())
-                        .anyMatch(i -> history.outcome(i) == Outcome.OK || history.observed(i))) {
-            return finding;
-        }
-        String none = "none of %s operations succeeded".formatted(history.size());
-        String why = history.size() == 0 ? "there is no operation" : none;
-        return finding.with(new Verdict.Undecided(why + ", so nothing was tested"));
-    }
 
     /// The sentences to add to the verdict; empty if there is nothing to warn about.
     static List<String> in(History history, Model<?> model) {
@@ -63,7 +51,9 @@ final class Overlooked {
                     "%s writes answered something else than they wrote, which the model ignores: if that is the previous value, take --model get-and-set"
                             .formatted(answered));
         }
-        if (model.accesses().isEmpty() && Versions.given(history)) {
+        if (model.accesses().isEmpty()
+                && !(model instanceof WatchedRegister)
+                && Versions.given(history)) {
             sentences.add(
                     "answers came with versions, which the model ignores: revision-register and etcd judge them");
         }

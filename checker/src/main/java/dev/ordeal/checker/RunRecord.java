@@ -41,4 +41,8 @@ public record RunRecord(
             Expectations expectations) {
         this(history, nodes, checks, expectations, RecordState.unknown());
     }
+
+    RunRecord with(History other) {
+        return new RunRecord(other, nodes, checks, expectations, state, ownChecks);
+    }
 }

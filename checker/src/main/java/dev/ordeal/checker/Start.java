@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A history and its check, where the name of the check says what each key held before the first operation: `linearizable kv from
@@ -35,8 +36,17 @@ public record Start(String check, History history) {
         String value = check.substring(from + Models.FROM.length());
         String name = plain.substring(plain.lastIndexOf(' ') + 1);
         Optional<Map<String, @Nullable Object>> values = keys(value);
-        if (values.isPresent() && TransactionCheck.named(plain).isPresent()) {
-            return new Start(plain, Before.hidden(history, values.get()));
+        if (TransactionCheck.named(plain).isPresent()) {
+            return new Start(
+                    plain,
+                    Before.hidden(
+                            history,
+                            values.orElseGet(() -> sameForAll(value, history, Object::toString))));
+        }
+        if (values.isEmpty() && plain.equals(LinearizableCheck.PREFIX + "multi-register")) {
+            Map<String, @Nullable Object> first =
+                    Map.of(Before.nameOfKey(history, 0), sameForAll(value, history, key -> key));
+            return new Start(plain, Before.written(history, first, "write", false));
         }
         if (plain.equals(EventualSet.NAME)) {
             return new Start(
@@ -89,6 +99,23 @@ public record Start(String check, History history) {
                     "the model " + model.name() + " cannot start with these values by key");
         }
         return new Start(plain + start, history);
+    }
+
+    /// One value for all keys of transactions.
+    private static <K> Map<K, @Nullable Object> sameForAll(
+            String text, History history, Function<Object, K> name) {
+        Object value = value(text);
+        Map<K, @Nullable Object> values = new LinkedHashMap<>();
+        Before.keys(history).forEach(key -> values.put(name.apply(key), value));
+        return values;
+    }
+
+    /// A value as users type it: JSON, or a text without quotes.
+    static @Nullable Object value(String text) {
+        return elements("[" + text + "]")
+                .filter(list -> list.size() == 1)
+                .orElse(List.of(text))
+                .getFirst();
     }
 
     /// The same elements for each key of the history, or for its only object.

@@ -32,7 +32,7 @@ class OverlookedTest {
                 "monotonic-reads",
                 "read-your-writes"
             })
-    void aHistoryInWhichNothingSucceededIsNotValid(String check) {
+    void aHistoryInWhichNothingWasObservedIsNotValid(String check) {
         String failures =
                 """
                 p1 write x 1   0..10  fail
@@ -45,7 +45,11 @@ class OverlookedTest {
                 .containsPattern("none of 2 operations succeeded|no read succeeded");
         assertThat(verdict(check, failures + "p1 write x 3  20..30  unknown"))
                 .isInstanceOf(Verdict.Undecided.class);
-        assertThat(sentence(failures + "p1 write x 3  20..30  ok")).endsWith("register");
+        String write = "p1 write x 3  20..30  ok\n";
+        assertThat(verdict(check, failures + write)).isInstanceOf(Verdict.Undecided.class);
+        assertThat(verdict("linearizable register", failures + write).sentence())
+                .endsWith("nothing was tested: 1 succeeded, 2 failed, 0 stayed open");
+        assertThat(sentence(failures + write + "p2 read x 40..50 ok 3")).endsWith("register");
     }
 
     @Test
@@ -55,14 +59,17 @@ class OverlookedTest {
                 p1 write x 1   0..10  ok
                 p2 read  x    20..30  ok
                 """;
-        assertThat(sentence(silent)).contains("none of 1 reads says what it saw");
+        assertThat(verdict("linearizable register", silent).sentence())
+                .contains("none of 1 reads says what it saw");
         assertThat(sentence(silent + "p2 read  x    40..50  ok 1"))
                 .contains("1 of 2 reads does not say what it saw");
     }
 
     @Test
     void whatAWriteAnswersIsNotPassedOver() {
-        assertThat(sentence("p1 write x 1   0..10  ok 7")).contains("1 writes answered");
-        assertThat(sentence("p1 write x 1   0..10  ok 1")).endsWith("register");
+        assertThat(sentence("p1 write x 1   0..10  ok 7\np2 read x 20..30 ok 1"))
+                .contains("1 writes answered");
+        assertThat(sentence("p1 write x 1   0..10  ok 1\np2 read x 20..30 ok 1"))
+                .endsWith("register");
     }
 }

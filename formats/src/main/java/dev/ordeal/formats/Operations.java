@@ -1,5 +1,8 @@
 package dev.ordeal.formats;
 
+import dev.ordeal.checker.answers.Fields;
+import dev.ordeal.checker.answers.Status;
+import dev.ordeal.checker.answers.UserRules;
 import dev.ordeal.checker.history.Denial;
 import dev.ordeal.checker.history.FieldNames;
 import dev.ordeal.checker.history.HistoryFormatException;
@@ -10,7 +13,6 @@ import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.Said;
 import dev.ordeal.checker.history.StatusFields;
 import dev.ordeal.checker.history.Vocabulary;
-import dev.ordeal.checker.history.Wrappings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -20,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Reads what was asked and answered, where a file has the objects of somebody's own client: `op`, `key`, `value`, `result`, or
@@ -47,7 +50,7 @@ final class Operations {
             "out(put)?|response|result|answer|reply|ret(urn)?val(ue)?|res|resp";
 
     /// What drivers answer, where it stands among the other fields.
-    private static final String ROWS = Wrappings.ROWS + "|" + Wrappings.CHANGED;
+    private static final String ROWS = Fields.ROWS + "|" + Fields.CHANGED;
 
     /// The fields that say what was asked and answered.
     static final String CONTENT =
@@ -59,6 +62,7 @@ final class Operations {
     private final StatusFields status = new StatusFields();
     private final OperationNames names;
     private final Vocabulary vocabulary;
+    private final Map<String, UserRules> rules;
 
     /// Whether a value and its version are one, as in [dev.ordeal.checker.model.VersionedPut].
     private final boolean versioned;
@@ -75,6 +79,7 @@ final class Operations {
         this.names = new OperationNames(how);
         this.versioned = how.model().equals("versioned-put");
         this.vocabulary = how.vocabulary();
+        this.rules = new OperationNames(how).rules(how.answers());
     }
 
     /// Whether a column with this name says what was done.
@@ -152,7 +157,7 @@ final class Operations {
             order.keySet().removeIf(name -> !fieldNames.matches(name, TRANSFER));
             value = order;
         }
-        status.look(fields);
+
         // The value of a watch is the revision from which it watches.
         if (vocabulary.denial(f) == Denial.NOTHING && !f.equals("watch")) {
             value = null;
@@ -187,7 +192,10 @@ final class Operations {
     Response response(long line, Map<String, @Nullable Object> object, Request request) {
         Map<String, @Nullable Object> fields = object;
         Object output = fieldNames.first(fields, OUTPUT);
-        if (output instanceof Map<?, ?> rust && rust.size() == 1 && rust.containsKey("Ok")) {
+        if (output instanceof Map<?, ?> rust
+                && rust.size() == 1
+                && rust.containsKey("Ok")
+                && !isNamed(request, "ok")) {
             output = rust.get("Ok");
         }
         if (output instanceof Map<?, ?> map && (versioned || isBesideValue(map, fields, request))) {
@@ -196,17 +204,27 @@ final class Operations {
             fields.putAll(FieldNames.plain(map));
             output = null;
         }
+        Set<String> flags = output == null ? unknownFlags(fields, request) : Set.of();
+        if (!flags.isEmpty() || needsTheTable(fields, request)) {
+            Map<String, @Nullable Object> answer = new LinkedHashMap<>(fields);
+            answer.entrySet()
+                    .removeIf(field ->
+                            !isNamed(request, field.getKey())
+                                    && !flags.contains(field.getKey())
+                                    && !status.knows(field.getKey(), field.getValue()));
+            if (answer(output, fields, request) instanceof Result.Value(Object value)
+                    && (value != null || flags.isEmpty())) {
+                answer.put("result", value);
+            }
+            return new Response("ok", new Result.Value(answer), null, false);
+        }
         Said said = status.said(fields);
         Object error = status.error(fields);
         if (Said.error(error) == Said.UNCLEAR) {
             unclear.putIfAbsent(String.valueOf(error), line);
         }
         if (said == Said.DONE) {
-            Result answer =
-                    output == null
-                            ? beside(fields, request)
-                            : new Result.Value(withVersion(output, fields));
-            return new Response("ok", answer, null, false);
+            return new Response("ok", answer(output, fields, request), null, false);
         }
         Denial denial =
                 versioned && request.f.equals("put")
@@ -225,6 +243,46 @@ final class Operations {
                 denial == Denial.MISMATCH && (said == Said.MISMATCH || said == Said.ABSENT);
         return new Response(
                 said == Said.UNKNOWN ? "info" : "fail", new Result.Unknown(), why, observed);
+    }
+
+    private Result answer(
+            @Nullable Object output, Map<String, @Nullable Object> fields, Request request) {
+        return output == null
+                ? beside(fields, request)
+                : new Result.Value(withVersion(output, fields));
+    }
+
+    /// Whether fields of the line belong to the answer, because the user explains them or they have a second reading.
+    private boolean needsTheTable(Map<String, @Nullable Object> fields, Request request) {
+        Fields line = new Fields(fields);
+        boolean valueAndOk =
+                line.isOnlyNotOk()
+                        && vocabulary.replies().get(request.f) == Reply.VALUE
+                        && fieldNames.first(fields, VALUE + "|" + OUTPUT) != null;
+        return valueAndOk
+                || line.hasStatusZero()
+                || fields.keySet().stream().anyMatch(field -> isNamed(request, field));
+    }
+
+    /// Fields such as `won` that may say whether a conditional operation was refused.
+    private Set<String> unknownFlags(Map<String, @Nullable Object> fields, Request request) {
+        Reply reply = vocabulary.replies().get(request.f);
+        if ((reply != Reply.SUCCESS && reply != Reply.GRANT)
+                || new Fields(fields).status() != Status.DONE) {
+            return Set.of();
+        }
+        return fields.entrySet().stream()
+                .filter(field ->
+                        field.getValue() instanceof Boolean
+                                && !known(field, CONTENT)
+                                && !known(field, Envelope.WORDS))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isNamed(Request request, String field) {
+        UserRules own = rules.get(request.f);
+        return own != null && own.names(field);
     }
 
     /// Whether a response has nothing but a status, and the value stands beside it.
@@ -255,7 +313,7 @@ final class Operations {
             return new Result.Value(true);
         }
         boolean counts = !rows.isEmpty() && vocabulary.denial(request.f) != Denial.NOTHING;
-        if (counts || fieldNames.first(rows, Wrappings.ROWS) instanceof List) {
+        if (counts || fieldNames.first(rows, Fields.ROWS) instanceof List) {
             return new Result.Value(rows);
         }
         return fieldNames.has(fields, OUTPUT) ? new Result.Value(null) : new Result.Unknown();
@@ -296,7 +354,11 @@ final class Operations {
     /// @param used the names that are read, as a regular expression
     void findUnused(Map<String, @Nullable Object> fields, String used) {
         fields.entrySet().stream()
-                .filter(field -> field.getValue() != null && !known(field, used))
+                .filter(field ->
+                        field.getValue() != null
+                                && !known(field, used)
+                                && rules.values().stream()
+                                        .noneMatch(own -> own.names(field.getKey())))
                 .forEach(field -> unused.add(field.getKey()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.formats;
 
+import dev.ordeal.checker.answers.Fields;
 import dev.ordeal.checker.history.Beginning;
 import dev.ordeal.checker.history.FieldNames;
 import dev.ordeal.checker.history.FileClock;
@@ -36,7 +37,13 @@ record OperationsFormat(String name) implements HistoryFormat {
     private record Found(long line, Map<String, @Nullable Object> fields) {}
 
     private record Answered(
-            long line, Object client, long called, long returned, Request asked, Response answer)
+            long line,
+            Object client,
+            long called,
+            long returned,
+            Request asked,
+            Response answer,
+            @Nullable Object revision)
             implements Whole {}
 
     @Override
@@ -79,12 +86,13 @@ record OperationsFormat(String name) implements HistoryFormat {
         for (Found one : found) {
             HistoryFormatException.within(one.line, () -> requests.add(words.request(one.fields)));
         }
+        boolean watched = how.model().equals("watch");
         List<Answered> operations = new ArrayList<>();
         for (Found one : found) {
             Request request = requests.get(operations.size());
             HistoryFormatException.within(
                     one.line, () -> operations.add(whole(one, request, words, envelope, clock)));
-            words.findUnused(one.fields, USED);
+            words.findUnused(one.fields, watched ? USED + "|" + Fields.REVISION : USED);
         }
         clock.notes().forEach(events::note);
         words.notes().forEach(events::note);
@@ -109,6 +117,9 @@ record OperationsFormat(String name) implements HistoryFormat {
                 event.put("type", "info");
             }
             event.put("time", moment.atNanos());
+            if (watched) {
+                event.put("version", one.revision);
+            }
             events.add(one.line, event);
         }
         return events.history();
@@ -132,7 +143,12 @@ record OperationsFormat(String name) implements HistoryFormat {
             times.sort(Comparator.comparing(Long.class::cast));
         }
         TimeUnits named = found.isEmpty() ? null : envelope.unit(found.getFirst().fields);
-        return FileClock.of(times, how.unit() == null ? named : how.unit());
+        try {
+            return FileClock.of(times, how.unit() == null ? named : how.unit());
+        } catch (HistoryFormatException e) {
+            // The first time says what kind they are.
+            throw e.in(found.getFirst().line);
+        }
     }
 
     /// Removes what log shippers delivered again. Unless its clock stands still, a client has only one call with these times.
@@ -176,6 +192,12 @@ record OperationsFormat(String name) implements HistoryFormat {
         }
         Object client = envelope.client(found.fields);
         return new Answered(
-                found.line, client == null ? "client" : client, called, ended, request, response);
+                found.line,
+                client == null ? "client" : client,
+                called,
+                ended,
+                request,
+                response,
+                new Fields(found.fields).revision());
     }
 }

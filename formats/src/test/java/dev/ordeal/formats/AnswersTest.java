@@ -1,16 +1,14 @@
 package dev.ordeal.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.checker.Expectations;
-import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.KnownOperations;
-import dev.ordeal.checker.RunRecord;
-import dev.ordeal.checker.Start;
-import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Import;
+import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Result;
 import java.io.IOException;
@@ -20,84 +18,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The same answer means the same in event lines, operation lines and tables. The cases are in `answers.txt`.
 final class AnswersTest {
-    private static final Pattern OPERATION =
-            Pattern.compile("(\\w+) (\\w+)(?: ([^>!]+?))?(?: > (.*)| ! (.*))?");
-
     @TempDir private Path directory;
-
-    /// The last three are JSON.
-    private record Recorded(
-            int start,
-            String client,
-            String f,
-            @Nullable String argument,
-            @Nullable String answer,
-            @Nullable String error) {
-        static Recorded of(int place, String text) {
-            Matcher parts = OPERATION.matcher(text.replace('\'', '"'));
-            assertThat(parts.matches()).as(text).isTrue();
-            return new Recorded(
-                    10_000 * place,
-                    parts.group(1),
-                    parts.group(2),
-                    parts.group(3),
-                    parts.group(4),
-                    parts.group(5));
-        }
-
-        String asEvents() {
-            String event =
-                    "{\"time\":%s,\"process\":\"%s\",\"type\":\"%s\",\"f\":\"%s\",\"key\":\"x\"%s}%n";
-            String returned =
-                    error == null
-                            ? field("value", answer == null ? argument : answer)
-                            : field("error", error);
-            return event.formatted(start, client, "invoke", f, field("value", argument))
-                    + event.formatted(
-                            start + 5_000, client, error == null ? "ok" : "fail", f, returned);
-        }
-
-        String asLine() {
-            String rest =
-                    field("value", argument) + field("result", answer) + field("error", error);
-            return "{\"client\":\"%s\",\"op\":\"%s\",\"key\":\"x\",\"call\":%s,\"ret\":%s%s}%n"
-                    .formatted(client, f, start, start + 5_000, rest);
-        }
-
-        String asRow() {
-            return "%s,%s,x,%s,%s,%s,%s,%s%n"
-                    .formatted(
-                            client,
-                            f,
-                            start,
-                            start + 5_000,
-                            cell(argument),
-                            cell(answer),
-                            cell(error));
-        }
-
-        private static String field(String name, @Nullable String json) {
-            return json == null ? "" : ",\"" + name + "\":" + json;
-        }
-
-        private static String cell(@Nullable String json) {
-            if (json == null) {
-                return "";
-            }
-            return json.startsWith("\"") ? json : '"' + json.replace("\"", "\"\"") + '"';
-        }
-    }
 
     static Stream<String> cases() throws IOException {
         try (InputStream in =
@@ -112,43 +42,87 @@ final class AnswersTest {
     @MethodSource("cases")
     void anAnswerMeansTheSameInEveryFormat(String line) throws IOException {
         String[] parts = line.split(" \\| ", -1);
-        boolean whole = parts[0].matches("(sequential|serializable|set-full) .*");
+        boolean whole =
+                parts[0].matches("(sequential|serializable|snapshot-isolation|set-full) .*");
         String check = whole ? parts[0] : "linearizable " + parts[0];
-        StringBuilder events = new StringBuilder();
-        StringBuilder lines = new StringBuilder();
-        StringBuilder table = new StringBuilder("client,op,key,call,ret,value,result,error\n");
-        String[] operations = parts[1].split("; ", -1);
-        for (int i = 0; i < operations.length; i++) {
-            Recorded one = Recorded.of(i + 1, operations[i]);
-            events.append(one.asEvents());
-            lines.append(one.asLine());
-            table.append(one.asRow());
-        }
-        for (StringBuilder text : List.of(events, lines, table)) {
-            Start start = Start.of(check, read(text.toString(), check));
-            RunRecord run =
-                    new RunRecord(
-                            start.history(),
-                            List.of(),
-                            List.of(start.check()),
-                            Expectations.none());
+        for (String text : Recorded.files(List.of(parts[1].split("; ", -1)))) {
+            History history = read(text, check);
+            Verdict verdict = Recorded.judge(history, check).verdict();
             String described = line + " as " + text.substring(0, 9);
-            assertThat(new Judge().check(start.check(), run, Bounds.defaults()).verdict().label())
-                    .as("%s", described)
+            assertThat(verdict.label())
+                    .as("%s: %s", described, verdict.sentence())
                     .isEqualTo(parts[2]);
-            if (parts.length > 3) {
-                assertThat(start.history().notes())
-                        .as("%s", described)
-                        .anyMatch(note -> note.contains(parts[3]));
+            String printed = verdict.sentence() + history.notes();
+            for (String more : List.of(parts).subList(3, parts.length)) {
+                String[] rule = more.split(" => | -> ", -1);
+                if (!more.contains(" -> ")) {
+                    assertThat(printed).as("%s", described).contains(rule[0]);
+                }
+                if (rule.length > 1) {
+                    assertThat(Recorded.judge(read(text, check, rule[0]), check).verdict().label())
+                            .as("%s with %s", described, rule[0])
+                            .isEqualTo(rule[1]);
+                }
             }
         }
     }
 
-    private History read(String text, String check) throws IOException {
-        Path file = Files.writeString(directory.resolve("history"), text);
-        String model = check.replaceAll(" from .*", "").replaceAll(".* ", "");
-        Import how = Import.USUAL.withModel(model).withVocabulary(KnownOperations.of(check));
-        return Histories.read(file, Histories.sniff(file), how);
+    private History read(String text, String check, String... answers) throws IOException {
+        return Recorded.read(directory, text, check, answers);
+    }
+
+    @Test
+    void anUnknownAnswerIsNamedWithItsLine() throws IOException {
+        List<String> files = Recorded.files(List.of("a put 1", "a cas [1,2] > 'lost'"));
+        List<String> lines = List.of("line 4: ", "line 2: ", "line 3: ");
+        for (int i = 0; i < files.size(); i++) {
+            assertThat(read(files.get(i), "linearizable kv").doubts().unclear())
+                    .singleElement()
+                    .asString()
+                    .startsWith(lines.get(i) + "cas answered lost");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"put", "put=maybe", "put=0:maybe", "put.ok=old", "put=new", "fly=ignored"})
+    void aWrongRuleIsRefused(String rule) {
+        assertThatThrownBy(() -> read(Recorded.of(1, "a put 1").asLine(), "linearizable kv", rule))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("--answers");
+    }
+
+    @Test
+    void aSecondReadingHasTheSameClockSkewAndLeavesOutTheSame() throws IOException {
+        String text =
+                Recorded.files(List.of("a put 1", "b get > 2", "a cas [1,2] > 0", "a nap"))
+                        .getFirst();
+        History history = read(text, "linearizable kv").without(List.of("nap"));
+        assertThat(Recorded.judge(history, "linearizable kv").verdict().label())
+                .isEqualTo("violated");
+        assertThat(
+                        Recorded.judge(history.withClockSkew(6_000), "linearizable kv")
+                                .verdict()
+                                .label())
+                .isEqualTo("undecided");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r"})
+    void blanksAroundCellsCountOnlyInQuotes(String lineEnd) throws IOException {
+        String table =
+                String.join(
+                        lineEnd,
+                        "op, value, result, start, end",
+                        "put, 5 , ok, 1, 2",
+                        "put, \" a,b \" , ok, 3, 4",
+                        "get, , , 5, 6",
+                        "");
+        History history = read(table, "linearizable kv");
+        assertThat(history.operations())
+                .extracting(Operation::argument)
+                .containsExactly(5L, " a,b ", null);
+        assertThat(history.operation(2).result()).isEqualTo(new Result.Value(null));
     }
 
     @Test
@@ -199,5 +173,12 @@ final class AnswersTest {
 {"process":0,"type":"fail","f":"add","error":"mismatch"}
 """;
         assertThat(read(lines, "linearizable set").outcome(0)).isEqualTo(Outcome.FAILED);
+    }
+
+    @Test
+    void aCommentEndsWithCr() throws IOException {
+        String edn =
+                "; one read\r{:process 0, :type :invoke, :f :read} ; of x\r{:process 0, :type :ok, :f :read, :value 1}\r";
+        assertThat(read(edn, "linearizable kv").outcome(0)).isEqualTo(Outcome.OK);
     }
 }

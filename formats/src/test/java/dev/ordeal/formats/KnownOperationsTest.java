@@ -152,8 +152,9 @@ final class KnownOperationsTest {
         assertThat(verdict("counter", one + 3, one + 6)).isEqualTo("valid");
         assertThat(verdict("counter", one + 3, one + 6, one + 6)).isEqualTo("violated");
         // The argument again, and the number of rows that were changed.
-        assertThat(verdict("counter", one + 3, one + 3)).isEqualTo("valid");
-        assertThat(verdict("counter", one + 1, one + 1)).isEqualTo("valid");
+        String six = "'op':'get','result':6";
+        assertThat(verdict("counter", one + 3, one + 3, six)).isEqualTo("undecided");
+        assertThat(verdict("counter", one + 1, one + 1, six)).isEqualTo("undecided");
         assertThat(verdict("counter", one + "'3'", one + "'6'", "'op':'get','result':'6'"))
                 .isEqualTo("valid");
     }
@@ -174,7 +175,13 @@ final class KnownOperationsTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "'op':'get','status':0                              | valid",
+                "'op':'get','http_status':0                         | valid",
+                "'op':'get','status':0                              | undecided",
+                "'op':'get','value':'','ok':false                   | undecided",
+                "'op':'get','ok':false                              | valid",
+                "'op':'get'                                         | violated",
+                "'op':'cas','value':['b','c'],'won':false           | undecided",
+                "'op':'cas','value':['b','c'],'[applied]':false     | valid",
                 "'op':'get','status':500,'error':'not found'        | valid",
                 "'op':'get','status':404,'error':'Request failed'   | violated",
                 "'op':'get','status':'error','error':'KeyError(7)'  | violated",
@@ -188,6 +195,9 @@ final class KnownOperationsTest {
                 "'op':'exists','key':'y','exists':true              | violated",
             })
     void theAnswerMayStandAmongTheOtherFields(String second, String verdict) throws IOException {
-        assertThat(verdict("kv", "'op':'put','value':'a','status':200", second)).isEqualTo(verdict);
+        String get = "'op':'get','result':'a'";
+        assertThat(verdict("kv", "'op':'put','value':'a','status':200", get, second))
+                .as(second)
+                .isEqualTo(verdict);
     }
 }

@@ -143,7 +143,6 @@ class OperationsTest {
                 "'ok':true",
                 "'outcome':'SUCCESS'",
                 "'success':'true'",
-                "'error':{}",
                 "'status':'ok','error':''",
                 "'http_status':'201 Created'",
                 "'aborted':false",
@@ -194,6 +193,7 @@ class OperationsTest {
                 "'status':'timeout'               | UNKNOWN",
                 "'Err':'ErrMaybe'                 | UNKNOWN",
                 "'error':'connection reset by ok' | UNKNOWN",
+                "'error':{}                       | UNKNOWN",
                 "'error':true                     | UNKNOWN",
                 "'status':503                     | UNKNOWN",
             })
@@ -311,7 +311,7 @@ class OperationsTest {
                 """;
         History numbers = read(lines.formatted("\"result\":1", "\"result\":0"));
         assertThat(numbers.outcome(1)).isEqualTo(Outcome.FAILED);
-        assertThat(numbers.operation(0).result()).isEqualTo(new Result.Unknown());
+        assertThat(numbers.outcome(0)).isEqualTo(Outcome.OK);
         History tokens = read(lines.formatted("\"token\":1", "\"token\":2"));
         assertThat(tokens.operation(1).result()).isEqualTo(new Result.Value(Map.of("token", 2L)));
     }
@@ -498,7 +498,8 @@ class OperationsTest {
     void aTimeThatIsNoneIsNamed() {
         assertThatThrownBy(() ->
                         read("{\"op\":\"get\",\"start\":{\"seconds\":1},\"end\":{\"seconds\":2}}"))
-                .hasMessage("the time {seconds=1} is neither a number nor an ISO 8601 time");
+                .hasMessage(
+                        "line 1: the time {seconds=1} is neither a number nor an ISO 8601 time");
     }
 
     private static String events(String first, String second) {

@@ -1,6 +1,7 @@
 package dev.ordeal.junit;
 
 import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.KnownOperations;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
@@ -25,6 +26,7 @@ public final class HistoryAssert {
     private static final String LINEARIZABLE = "linearizable ";
 
     private final History history;
+    private Import how = Import.USUAL;
     private Undecided undecided = Undecided.ABORTS;
 
     /// The time for minimizing the evidence. It is short, because there may be many seeds.
@@ -39,6 +41,12 @@ public final class HistoryAssert {
     /// Sets the result of the test if the judge cannot decide; by default the test is aborted.
     public HistoryAssert undecided(Undecided then) {
         undecided = then;
+        return this;
+    }
+
+    /// Says what answers mean, as `--answers` does: `"cas=0:done,incr=old"`.
+    public HistoryAssert answers(String... rules) {
+        how = how.withAnswers(rules);
         return this;
     }
 
@@ -112,14 +120,11 @@ public final class HistoryAssert {
 
     /// What a test recorded has the names of its own operations, as files have.
     private History inWordsOf(String check) {
-        if (!check.startsWith(LINEARIZABLE)) {
+        if (!check.startsWith(LINEARIZABLE) && how.answers().isEmpty()) {
             return history;
         }
-        String model = check.substring(LINEARIZABLE.length());
-        return Models.named(model)
-                .map(Model::vocabulary)
-                .map(words -> Import.USUAL.withModel(model).withVocabulary(words))
-                .map(how -> InModelsWords.of(history, how))
-                .orElse(history);
+        String model = check.split(Models.FROM, 2)[0].replaceAll(".* ", "");
+        return InModelsWords.of(
+                history, how.withModel(model).withVocabulary(KnownOperations.of(check)));
     }
 }

@@ -53,6 +53,7 @@ public final class Ordeal {
     private final Path folder;
     private final Recorder recorder;
     final Set<String> checks = new LinkedHashSet<>();
+    final List<String> answers = new ArrayList<>();
     private final SplittableRandom seeds;
     final List<SystemOrdeal> systems = new ArrayList<>();
     final List<Chaos> chaos = new ArrayList<>();
@@ -129,6 +130,12 @@ public final class Ordeal {
     public Ordeal expectCheck(String check) {
         HistoryAssert.requireCheck(check);
         checks.add(check);
+        return this;
+    }
+
+    /// Says what the recorded answers mean, as `--answers` does: `"cas=0:done,incr=old"`.
+    public Ordeal answers(String... rules) {
+        answers.addAll(List.of(rules));
         return this;
     }
 

@@ -190,7 +190,11 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             Path page = ordeal.folder().resolve("report.html");
             String files = "history:   %s%nreport:    %s%n".formatted(file, page);
             for (String check : checks) {
-                JudgedRun judged = new HistoryAssert(history).reportTo(page).judge(check);
+                JudgedRun judged =
+                        new HistoryAssert(history)
+                                .answers(ordeal.answers.toArray(String[]::new))
+                                .reportTo(page)
+                                .judge(check);
                 decide(context, judged, judged.text().strip(), files);
             }
         }

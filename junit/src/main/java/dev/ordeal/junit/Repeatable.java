@@ -70,6 +70,7 @@ final class Repeatable implements InvocationInterceptor {
         reply = replied;
         replied.printed().forEach(System.out::println);
         replied.checks().forEach(ordeal::expectCheck);
+        replied.answers().forEach(ordeal::answers);
         if (replied.failure() != null) {
             Throwable thrown = replied.failure().here();
             if (thrown instanceof TestAbortedException) {

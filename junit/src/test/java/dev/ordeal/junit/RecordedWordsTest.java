@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
+import org.opentest4j.TestAbortedException;
 
 /// Tests record operations with the names and answers of their own clients, as files have them.
 final class RecordedWordsTest {
@@ -40,5 +41,26 @@ final class RecordedWordsTest {
         ann.act("unlock", "l", null, () -> {});
         assertThatThrownBy(() -> assertThat(recorder).isLinearizable("lock"))
                 .isInstanceOf(AssertionFailedError.class);
+    }
+
+    @Test
+    void theTestSaysWhatAnAnswerMeans() {
+        ann.call("incr", "n", null, () -> 0);
+        bob.call("incr", "n", null, () -> 1);
+        assertThatThrownBy(() -> assertThat(recorder).isLinearizable("counter"))
+                .isInstanceOf(TestAbortedException.class)
+                .hasMessageContaining("increment=old");
+        assertThat(recorder)
+                .undecided(OrdealTest.Undecided.FAILS)
+                .answers("incr=old")
+                .isLinearizable("counter");
+        assertThatThrownBy(() -> assertThat(recorder).answers("incr=new").isLinearizable("counter"))
+                .isInstanceOf(AssertionFailedError.class);
+    }
+
+    @OrdealTest(seeds = 1, undecided = OrdealTest.Undecided.FAILS)
+    void soDoesATestWithSeeds(Ordeal ordeal) {
+        ordeal.expect("counter").answers("incr=old");
+        ordeal.recorder().client(1).call("incr", "n", null, () -> 0);
     }
 }

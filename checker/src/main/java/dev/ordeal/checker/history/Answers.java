@@ -1,261 +1,420 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.answers.AnswerTable;
+import dev.ordeal.checker.answers.Fields;
+import dev.ordeal.checker.answers.Meaning;
+import dev.ordeal.checker.answers.Request;
+import dev.ordeal.checker.answers.Row;
+import dev.ordeal.checker.answers.SecondReading;
+import dev.ordeal.checker.answers.Status;
+import dev.ordeal.checker.answers.UserRules;
 import dev.ordeal.checker.history.HistoryBuilder.Columns;
-import dev.ordeal.checker.history.Wrappings.Inside;
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Decides what the answers in a history mean, for all formats alike. Readers pass on what clients recorded, and the model's
-/// [Vocabulary] says what each operation can answer. A value that somebody wrote is never taken for anything else.
-///
-/// Errors, words and [Wrappings] speak for themselves, and are read here. What `0`, `false` and `null` mean depends on the other
-/// answers of the file: [BareAnswers] reads them afterwards.
+/// Looks up each answer of a history in its [AnswerTable], and records the meaning as the model understands it.
 final class Answers {
-    /// Longer answers are values.
+    /// Longer texts are values.
     private static final int LONGEST_WORDS = 300;
 
-    private final Answered operations;
+    private static final String IF_PRESENT = "delete-if-present";
+    private static final String ADD_AND_GET = "add-and-get";
+
+    /// Their reads answer lists that nobody wrote.
+    private static final Set<String> MODELS_WITH_LISTS =
+            Set.of(
+                    "",
+                    "kv-lists",
+                    "upsert",
+                    "versioned-register",
+                    "revision-register",
+                    "versioned-put");
+
+    private final HistoryBuilder builder;
     private final Columns columns;
     private final Values values;
-    private final Wrappings wrappings = new Wrappings();
-    private final Map<Integer, Said> errors = new HashMap<>();
+    private final Import how;
+    private final Vocabulary vocabulary;
+    private final Map<String, UserRules> rules;
+    private final Map<String, AnswerTable> tables = new LinkedHashMap<>();
+    private final Map<Integer, Status> errors = new HashMap<>();
     private final Map<Integer, Boolean> wrappingFields = new HashMap<>();
+    private final Map<String, String> unclear = new LinkedHashMap<>();
+    private final Set<String> notes = new LinkedHashSet<>();
+    private @Nullable WrittenValues written;
 
-    /// Operations with an answer that has a note, and what that says.
-    private final Set<String> named = new HashSet<>();
-
-    private @Nullable Boolean documents;
-    private @Nullable Boolean cells;
+    /// The history before the first change.
+    private @Nullable History recorded;
 
     private Answers(HistoryBuilder builder) {
-        operations = new Answered(builder);
+        this.builder = builder;
         columns = builder.columns;
         values = columns.values;
+        how = columns.how;
+        vocabulary = how.vocabulary();
+        rules = new OperationNames(how).rules(how.answers());
     }
 
-    /// Changes outcomes and results, and returns notes about what was guessed or not understood.
-    static List<String> read(HistoryBuilder builder) {
-        if (builder.columns.vocabulary.replies().isEmpty() && !builder.columns.verbatim) {
-            return List.of();
-        }
-        Answers answers = new Answers(builder);
-        answers.readAll();
-        BareAnswers.read(answers.operations);
-        List<String> notes = new ArrayList<>(answers.operations.notes);
-        if (!answers.wrappings.unused.isEmpty()) {
-            notes.add(
-                    "fields of answers that were not used: "
-                            + String.join(", ", answers.wrappings.unused));
-        }
-        return notes;
+    /// Changes outcomes and results.
+    static Doubts read(HistoryBuilder builder) {
+        Import how = builder.columns.how;
+        boolean plain = how.vocabulary().replies().isEmpty() && how.answers().isEmpty();
+        return plain && !builder.columns.verbatim ? Doubts.NONE : new Answers(builder).readAll();
     }
 
-    private void readAll() {
-        for (int i = 0; i < columns.size; i++) {
-            if (mayWrap(columns.result[i])
-                    && values.get(columns.result[i]) instanceof Map<?, ?> map) {
-                wrappings.status.look(FieldNames.plain(map));
-            }
-        }
+    private Doubts readAll() {
         StepNames steps = new StepNames(values);
         for (int i = 0; i < columns.size; i++) {
-            Reply reply = operations.reply(i);
-            if (reply == Reply.STEPS) {
+            String f = String.valueOf(columns.names.get(columns.f[i]));
+            AnswerTable table = tables.computeIfAbsent(f, this::table);
+            if (table.row() == Row.TRANSACTION) {
                 columns.argument[i] = steps.usual(columns.argument[i]);
                 columns.result[i] = steps.usual(columns.result[i]);
             }
-            if (reply == null || (reply == Reply.OWN && !columns.verbatim)) {
-                continue;
-            }
-            if (columns.outcome[i] == HistoryBuilder.FAILED) {
-                failed(i);
-            } else if (operations.isOk(i)) {
-                answered(i, reply);
+            if (columns.verbatim
+                    || rules.containsKey(f)
+                    || (vocabulary.replies().containsKey(f)
+                            && (!table.row().isOwn() || values.isText(columns.result[i])))) {
+                new Call(i, f, table).read();
             }
         }
+        tables.forEach((f, table) -> {
+            if (table.ignoredZeros()) {
+                notes.add(
+                        "%1$s was done also where it answered 0; --answers %1$s=0:refused says otherwise"
+                                .formatted(f));
+            }
+        });
+        List<SecondReading> readings = SecondReading.of(tables.values());
+        Doubts doubts = Doubts.NONE;
+        if (columns.verbatim || !readings.isEmpty() || !unclear.isEmpty()) {
+            History before = recorded();
+            Import first = how;
+            doubts =
+                    new Doubts(
+                            unclear,
+                            readings,
+                            change -> InModelsWords.of(before, change.apply(first)));
+        }
+        notes.forEach(builder::note);
+        return doubts;
     }
 
-    /// A failure may say what the operation found.
-    private void failed(int i) {
-        if (i < columns.error.length && columns.error[i] > 0) {
-            Said why =
-                    errors.computeIfAbsent(
-                            columns.error[i] - 1, name -> Said.error(columns.names.get(name)));
-            if (why == Said.MISMATCH || "refused".equals(columns.names.get(columns.error[i] - 1))) {
-                operations.noteRefusedLock(i);
-            }
-            // Among events, `false` is how such an operation observes: `fail` says that it was not
-            // done.
-            boolean answersFalse = operations.denial(i) == Denial.FALSE && why == Said.MISMATCH;
-            if (columns.verbatim || !answersFalse) {
-                operations.denied(i, why);
-            }
+    private History recorded() {
+        if (recorded == null) {
+            recorded = builder.snapshot();
         }
+        return recorded;
     }
 
-    private void answered(int i, Reply reply) {
-        int answer = columns.result[i];
-        boolean text = values.isText(answer) && values.bytes(answer) <= LONGEST_WORDS;
-        boolean rows = values.isList(answer) && reply != Reply.STEPS && values.listSize(answer) < 2;
-        boolean map = values.isMap(answer) && (reply != Reply.ENTRIES || mayWrap(answer));
-        if (!(text || rows || map) || answer == columns.argument[i]) {
-            return;
+    private AnswerTable table(String f) {
+        Denial denial = vocabulary.denial(f);
+        Row row =
+                switch (vocabulary.replies().getOrDefault(f, Reply.usual(f))) {
+                    case VALUE -> denial == Denial.NOTHING ? Row.READ : Row.SWAP;
+                    case ELEMENTS -> Row.ELEMENTS;
+                    case ENTRIES -> Row.ENTRIES;
+                    case NUMBER -> f.equals("generate") || f.equals("send") ? Row.ID : Row.NUMBER;
+                    case TRUTH -> Row.EXISTS;
+                    case RECEIPT -> Row.WRITE;
+                    case SUCCESS ->
+                            f.matches("cas|put-if-absent|compare-and-delete")
+                                    ? Row.CAS
+                                    : Row.ATTEMPT;
+                    case GRANT -> Row.LOCK;
+                    case REMOVAL -> Row.DELETE;
+                    case SUM -> Row.SUM;
+                    case STEPS -> Row.TRANSACTION;
+                    case OWN -> denial.asksOrUnknown() ? Row.OWN : Row.OWN_CHANGE;
+                };
+        return new AnswerTable(f, row, rules.getOrDefault(f, new UserRules()));
+    }
+
+    /// One operation of the history.
+    private final class Call implements Request {
+        private final int i;
+        private final String f;
+        private final AnswerTable table;
+        private final Row row;
+
+        Call(int i, String f, AnswerTable table) {
+            this.i = i;
+            this.f = f;
+            this.table = table;
+            row = table.row();
         }
-        // Also `closed` or `not found` may be what was there.
-        if (operations.written().get(answer) && (reply.shows() || !values.isNumberText(answer))) {
-            return;
-        }
-        switch (values.get(answer)) {
-            case String words -> {
-                if (Wrappings.ofText(words) instanceof Inside.Bare) {
-                    words(i, reply, words);
-                } else {
-                    take(i, reply, Wrappings.ofText(words));
+
+        void read() {
+            int answer = columns.result[i];
+            if (columns.outcome[i] != HistoryBuilder.OK) {
+                readError();
+            } else if (answer == Values.NONE) {
+                Meaning meaning =
+                        columns.verbatim || row == Row.DELETE ? table.missing() : Status.DONE;
+                if (meaning != Status.DONE) {
+                    take(meaning);
+                }
+            } else if (!isPlain(answer)) {
+                take(table.meaning(this, values.get(answer)));
+                if (how.model().equals("watch") && !row.shows()) {
+                    keepRevision(values.get(answer));
                 }
             }
-            case Map<?, ?> fields when !isEtcds(i, fields) ->
-                    take(i, reply, wrappings.of(fields, reply, hasDocuments()));
-            case List<?> list when isOneValue(reply) && hasCells() -> {
-                if (list.isEmpty() || Wrappings.isOneCell(list)) {
-                    take(i, reply, new Inside.Value(wrappings.rows(list, reply)));
+        }
+
+        /// Whether the model takes an answer as it is. Most are such, and need no object.
+        private boolean isPlain(int answer) {
+            if (answer == columns.argument[i] && !columns.verbatim && !row.shows()) {
+                return table.isEcho();
+            }
+            if (rules.containsKey(f)) {
+                return false;
+            }
+            if (values.isMap(answer)) {
+                // etcd's requests and responses are judged whole.
+                boolean whole =
+                        values.isMap(columns.argument[i])
+                                && (row.isOwn() || row == Row.TRANSACTION)
+                                && values.get(answer) instanceof Map<?, ?> map
+                                && Fields.of(map).revision() != null;
+                return whole || (row == Row.ENTRIES && !mayWrap(answer));
+            }
+            if (values.isList(answer)) {
+                return row == Row.ELEMENTS
+                        || row == Row.TRANSACTION
+                        || row.isOwn()
+                        || (row == Row.READ && MODELS_WITH_LISTS.contains(how.model()));
+            }
+            if (values.isLong(answer)) {
+                long number = values.asLong(answer);
+                return row.shows() && number != -1 && (number < 400 || number > 599);
+            }
+            return row.shows()
+                    && values.isText(answer)
+                    && (values.bytes(answer) > LONGEST_WORDS || isWritten(answer));
+        }
+
+        private boolean mayWrap(int map) {
+            return IntStream.range(0, values.listSize(map) / 2)
+                    .map(entry -> values.element(map, 2 * entry))
+                    .anyMatch(field ->
+                            wrappingFields.computeIfAbsent(
+                                    field, name -> AnswerTable.mayWrap("" + values.get(name))));
+        }
+
+        private void keepRevision(@Nullable Object answer) {
+            if (answer instanceof Map<?, ?> map
+                    && Fields.of(map).revision() instanceof Long number) {
+                builder.version(i, number);
+            } else if (answer instanceof Long number
+                    && !isValue(number)
+                    && table.mayBeARevision(number)) {
+                builder.version(i, number);
+            }
+        }
+
+        /// A failure may say what the operation found.
+        private void readError() {
+            if (columns.outcome[i] == HistoryBuilder.UNKNOWN
+                    || i >= columns.error.length
+                    || columns.error[i] == 0) {
+                return;
+            }
+            Object error = columns.names.get(columns.error[i] - 1);
+            Status why =
+                    table.said(
+                            errors.computeIfAbsent(columns.error[i], name -> Status.error(error)));
+            // Among events, `false` is how such an operation observes, and `fail` is a failure.
+            boolean observes = columns.verbatim || vocabulary.denial(f) != Denial.FALSE;
+            if (columns.outcome[i] == HistoryBuilder.FAILED
+                    && (why == Status.ABSENT
+                            || (why == Status.MISMATCH && observes)
+                            || "refused".equals(error))) {
+                denied(why, Values.NONE);
+            }
+        }
+
+        private void take(Meaning meaning) {
+            switch (meaning) {
+                case Meaning.Value(Object value) -> value(value);
+                case Meaning.Found(Object value) -> denied(Status.MISMATCH, values.of(value));
+                case Meaning.Changed() when row == Row.DELETE -> deleted(IF_PRESENT, true);
+                case Meaning.Changed() when vocabulary.denial(f) == Denial.FALSE ->
+                        done(values.of(true));
+                case Meaning.Changed() -> take(Status.DONE);
+                case Meaning.Bare bare -> throw new IllegalStateException("not looked up: " + bare);
+                case Status.DONE ->
+                        done(
+                                switch (row) {
+                                    case EXISTS ->
+                                            columns.result[i] == Values.ABSENT
+                                                    ? Values.NONE
+                                                    : values.of(true);
+                                    case TRANSACTION ->
+                                            columns.verbatim ? columns.argument[i] : Values.NONE;
+                                    default ->
+                                            columns.result[i] == Values.ABSENT && !row.shows()
+                                                    ? Values.ABSENT
+                                                    : Values.NONE;
+                                });
+                case Status.UNKNOWN -> {
+                    notes.add(
+                            "answers of "
+                                    + f
+                                    + " were taken for errors, after which the outcome is unknown");
+                    ended(HistoryBuilder.UNKNOWN, Values.NONE, answer());
                 }
-            }
-            case null, default -> {}
-        }
-    }
-
-    private static boolean isOneValue(Reply reply) {
-        return reply == Reply.VALUE || reply == Reply.NUMBER || reply == Reply.SUM;
-    }
-
-    /// etcd's requests and responses are judged whole.
-    private boolean isEtcds(int i, Map<?, ?> answer) {
-        return values.isMap(columns.argument[i])
-                && FieldNames.plain(answer).containsKey("revision");
-    }
-
-    private void take(int i, Reply reply, Inside inside) {
-        switch (inside) {
-            case Inside.Bare(Object answer) -> {
-                operations.answer(i, values.of(answer));
-                answered(i, reply);
-            }
-            case Inside.Value(Object value) -> {
-                boolean number = value instanceof String && reply == Reply.SUM;
-                operations.answer(i, values.of(number ? FileClock.number("" + value) : value));
-                operations.settled.set(i, reply != Reply.TRUTH);
-            }
-            case Inside.Changed() -> {
-                operations.changed.set(i);
-                said(i, reply, Said.DONE);
-            }
-            case Inside.Status(Said said) -> said(i, reply, said);
-        }
-    }
-
-    private void words(int i, Reply reply, String words) {
-        boolean shows = reply.shows() && operations.denial(i) == Denial.NOTHING;
-        boolean foreign = reply == Reply.OWN && operations.denial(i).asksOrUnknown();
-        if (shows || foreign) {
-            if (Said.error(words) == Said.ABSENT && !WordsForNothing.isNothing(words) && shows) {
-                said(i, reply, Said.ABSENT);
-            } else if (shows && Said.isTrouble(words)) {
-                name(i, words, "was taken for an error, and not for a value");
-                operations.open(i, words);
-            }
-            return;
-        }
-        Object bare = Said.bare(words);
-        if (!(bare instanceof String)) {
-            if (!reply.shows() || bare == null) {
-                operations.answer(i, values.of(bare));
-            }
-            return;
-        }
-        Said said = Said.answer(words);
-        if (said == Said.UNCLEAR) {
-            if (reply == Reply.GRANT || reply == Reply.SUCCESS || reply == Reply.REMOVAL) {
-                name(i, words, "was not understood, and taken for success");
-            } else if (reply == Reply.RECEIPT || reply == Reply.SUM) {
-                name(i, words, "was not understood: only that it was done counts");
-            }
-        } else if (said == Said.ABSENT && reply == Reply.VALUE) {
-            operations.answer(i, values.of(columns.nothing));
-        } else if (said == Said.UNKNOWN) {
-            name(i, words, "was taken for an error, after which the outcome is unknown");
-            operations.open(i, words);
-        } else {
-            said(i, reply, said);
-        }
-    }
-
-    private void said(int i, Reply reply, Said said) {
-        if (said == Said.DONE) {
-            operations.affirmed.set(i);
-            boolean steps = reply == Reply.STEPS && columns.verbatim;
-            operations.answer(i, steps ? columns.argument[i] : Values.NONE);
-        } else if (said == Said.UNKNOWN) {
-            operations.open(i, String.valueOf(values.get(columns.result[i])));
-        } else {
-            operations.denied(i, said);
-        }
-    }
-
-    /// One answer of each operation stands for all that are read alike.
-    private void name(int i, String words, String meaning) {
-        if (named.add(operations.f(i) + meaning)) {
-            operations.notes.add(
-                    "the answer \"%s\" of %s %s".formatted(words, operations.f(i), meaning));
-        }
-    }
-
-    /// Whether a value is a map with a field that clients put around answers. It makes no object, because reads may have large maps.
-    private boolean mayWrap(int answer) {
-        for (int place = 0; values.isMap(answer) && place < values.listSize(answer); place += 2) {
-            if (wrappingFields.computeIfAbsent(values.element(answer, place), this::isWrapping)) {
-                return true;
+                case Status.UNCLEAR -> unclear();
+                case Status why -> denied(why, Values.NONE);
             }
         }
-        return false;
-    }
 
-    private boolean isWrapping(int field) {
-        return wrappings.mayWrap(String.valueOf(values.get(field)));
-    }
-
-    /// Whether maps were written as values.
-    private boolean hasDocuments() {
-        if (documents == null) {
-            documents =
-                    operations
-                            .all(i -> operations.reply(i) == Reply.RECEIPT)
-                            .anyMatch(i -> values.isMap(columns.argument[i]));
+        private String answer() {
+            return columns.result[i] == Values.NONE
+                    ? "nothing"
+                    : "" + values.get(columns.result[i]);
         }
-        return documents;
-    }
 
-    /// Whether lists are rows: some answer is one cell, and only single values were written.
-    private boolean hasCells() {
-        if (cells == null) {
-            BitSet written = operations.written();
-            cells =
-                    written.stream().noneMatch(it -> values.isList(it) || values.isMap(it))
-                            && operations.all(this::answersOneCell).findAny().isPresent();
+        /// A model of somebody else gets such an answer as it is.
+        private void unclear() {
+            if (vocabulary.replies().containsKey(f)) {
+                String place =
+                        i < columns.line.length ? "line " + columns.line[i] : "operation " + i;
+
+                String advice = table.advice(this, values.get(columns.result[i]));
+                // A later answer may show which field matters.
+                String first = unclear.get(f);
+                if (first == null || (UserRules.isVague(first) && !UserRules.isVague(advice))) {
+                    unclear.put(
+                            f,
+                            String.format(
+                                    Locale.ROOT,
+                                    "%s: %s answered %.200s, whose meaning is unknown: add %s",
+                                    place,
+                                    f,
+                                    answer(),
+                                    advice));
+                }
+                ended(HistoryBuilder.UNKNOWN, Values.NONE, "unclear answer");
+            }
         }
-        return cells;
-    }
 
-    private boolean answersOneCell(int i) {
-        int answer = columns.result[i];
-        return values.isList(answer)
-                && values.listSize(answer) == 1
-                && values.get(answer) instanceof List<?> list
-                && Wrappings.isOneCell(list);
+        private void value(@Nullable Object value) {
+            if (row == Row.DELETE) {
+                deleted("get-and-delete", value == null ? how.nothing() : value);
+                return;
+            }
+            done(values.of(value == null && row == Row.READ ? how.nothing() : value));
+            if (row == Row.SUM && argument() != null && mayBecome(ADD_AND_GET)) {
+                recorded();
+                columns.argument[i] =
+                        values.isLong(columns.argument[i]) || f.equals("decrement")
+                                ? values.ofLong(amount())
+                                : columns.argument[i];
+                columns.f[i] = columns.names.ofText(ADD_AND_GET);
+            }
+        }
+
+        private void deleted(String name, @Nullable Object found) {
+            if (mayBecome(name)) {
+                recorded();
+                done(values.of(found));
+                columns.f[i] = columns.names.ofText(name);
+            } else if (Boolean.FALSE.equals(found)) {
+                ended(HistoryBuilder.FAILED, Values.NONE, "absent");
+            }
+        }
+
+        /// The user may say that an operation keeps its name, as `--ignore delete` does.
+        private boolean mayBecome(String name) {
+            return vocabulary.operations().containsKey(name)
+                    && !how.operations().contains(f + "=" + f);
+        }
+
+        private void denied(Status why, int found) {
+            boolean absent = why == Status.ABSENT;
+            boolean observed = absent || why == Status.MISMATCH;
+            Denial denial = vocabulary.denial(f);
+            boolean asks =
+                    denial == Denial.NOTHING
+                            || (denial == Denial.UNKNOWN && argument() == null)
+                            || (row == Row.SWAP && columns.outcome[i] == HistoryBuilder.OK);
+            if (absent && row == Row.DELETE) {
+                deleted(IF_PRESENT, false);
+            } else if (observed && (row == Row.EXISTS || denial == Denial.FALSE)) {
+                done(values.of(false));
+            } else if (absent && asks) {
+                done(values.of(how.nothing()));
+            } else if (observed && denial == Denial.MISMATCH) {
+                ended(HistoryBuilder.OBSERVED, found, "mismatch");
+            } else if (columns.outcome[i] == HistoryBuilder.OK) {
+                ended(HistoryBuilder.FAILED, Values.NONE, absent ? "absent" : "refused");
+            }
+            if (row == Row.LOCK && denial == Denial.NOT_DONE) {
+                notes.add(
+                        "refusals of a lock were not judged, because a client may give up while it is free; --model lease-lock judges them");
+            }
+        }
+
+        private void done(int answer) {
+            if (answer != columns.result[i]) {
+                ended(HistoryBuilder.OK, answer, null);
+            }
+        }
+
+        private void ended(byte outcome, int answer, @Nullable String error) {
+            recorded();
+            columns.outcome[i] = outcome;
+            columns.result[i] = answer;
+            builder.error(i, error == null ? Values.NONE : columns.names.ofText(error));
+        }
+
+        private boolean isWritten(int value) {
+            if (written == null) {
+                written = new WrittenValues(columns);
+            }
+            return written.has(columns.key[i], value);
+        }
+
+        @Override
+        public @Nullable Object argument() {
+            return values.get(Math.max(Values.ABSENT, columns.argument[i]));
+        }
+
+        @Override
+        public @Nullable Object expected() {
+            if (f.equals("cas") && argument() instanceof List<?> pair && !pair.isEmpty()) {
+                return pair.getFirst();
+            }
+            return f.equals("put-if-absent") ? null : argument();
+        }
+
+        @Override
+        public long amount() {
+            long by = FileClock.number("" + argument()) instanceof Long number ? number : 1;
+            return f.equals("decrement") ? -by : by;
+        }
+
+        @Override
+        public boolean isValue(@Nullable Object answer) {
+            return isWritten(values.of(answer));
+        }
+
+        @Override
+        public boolean holdsMaps() {
+            return isWritten(WrittenValues.A_MAP);
+        }
+
+        @Override
+        public boolean holdsLists() {
+            return MODELS_WITH_LISTS.contains(how.model()) || isWritten(WrittenValues.A_LIST);
+        }
     }
 }

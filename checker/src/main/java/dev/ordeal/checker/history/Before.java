@@ -27,6 +27,11 @@ public final class Before extends HistoryCopy {
 
     /// Whether any of these names is a key of the history.
     public static boolean hasKey(History history, Set<String> names) {
+        return keys(history).stream().anyMatch(key -> names.contains(key.toString()));
+    }
+
+    /// The keys of all operations and of their steps.
+    public static List<Object> keys(History history) {
         Steps steps = new Steps(history.values());
         BitSet keys = new BitSet();
         for (int i = 0; i < history.size(); i++) {
@@ -34,8 +39,11 @@ public final class Before extends HistoryCopy {
                 keys.set(history.keyId(i));
             }
             steps.keys(history.argumentId(i), keys);
+            if (history.columns.how.model().equals("multi-register")) {
+                steps.keys(history.resultId(i), keys);
+            }
         }
-        return keys.stream().anyMatch(key -> names.contains(String.valueOf(history.value(key))));
+        return keys.stream().mapToObj(key -> history.values().get(key, "null")).toList();
     }
 
     /// The name of an operation's key in a map of values; `absent` if the history has only one object.
@@ -65,7 +73,8 @@ public final class Before extends HistoryCopy {
         });
         before.copyAll();
         Spellings.unify(before.copy.columns).forEach(before.copy::note);
-        return before.finished("what --initial says was written first, by the process " + PROCESS);
+        return before.finished("what --initial says was written first, by the process " + PROCESS)
+                .with(history.doubts().after(other -> written(other, values, f, adds)));
     }
 
     /// The same transactions, for which a key that nobody wrote is absent: where they read what it held at first, they read nothing.
@@ -76,7 +85,8 @@ public final class Before extends HistoryCopy {
         }
         before.copyAll();
         return before.finished(
-                "a key that --initial names was not written yet where a transaction read that value");
+                        "a key that --initial names was not written yet where a transaction read that value")
+                .with(history.doubts().after(other -> hidden(other, values)));
     }
 
     /// Otherwise nobody knows which of the two a transaction read.

@@ -1,39 +1,20 @@
 package dev.ordeal.checker.history;
 
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.Locale;
+import dev.ordeal.checker.answers.Fields;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the fields of JSON objects whose names match a regular expression.
 public final class FieldNames {
-    /// By pattern: whether each name fits, because every object has the same names.
-    private final Map<String, Map<String, Boolean>> matched = new HashMap<>();
 
     /// Makes the names of fields lower-case, without underscores and hyphens. Whoever delivers objects adds names with `_` or `@`.
     public static Map<String, @Nullable Object> plain(Map<?, ?> object) {
-        Map<String, @Nullable Object> plain = new LinkedHashMap<>();
-        object.forEach((field, value) -> {
-            String name = String.valueOf(field);
-            if (!name.startsWith("_") && !name.startsWith("@")) {
-                plain.put(plainName(name), value);
-            }
-        });
-        if (plain.get("type") instanceof String type && type.matches("ok|fail|info")) {
-            plain.put("status", plain.remove("type"));
-        }
-        return plain;
-    }
-
-    static String plainName(String name) {
-        return name.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "");
+        return Fields.of(object).all();
     }
 
     public boolean matches(String name, String pattern) {
-        return matched.computeIfAbsent(pattern, first -> new HashMap<>())
-                .computeIfAbsent(name, unseen -> name.matches(pattern));
+        return Fields.matches(name, pattern);
     }
 
     public Optional<Map.Entry<String, @Nullable Object>> field(

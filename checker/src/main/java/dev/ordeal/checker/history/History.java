@@ -27,20 +27,32 @@ public final class History {
 
     private static final List<Outcome> OUTCOMES = List.of(Outcome.values());
 
-    private final HistoryBuilder.Columns columns;
+    final HistoryBuilder.Columns columns;
     private final List<String> notes;
     private final int[] invokeRank;
     private final int[] returnRank;
+    private final Doubts doubts;
 
     History(
             HistoryBuilder.Columns columns,
             List<String> notes,
             int[] invokeRank,
-            int[] returnRank) {
+            int[] returnRank,
+            Doubts doubts) {
         this.columns = columns;
         this.notes = List.copyOf(notes);
         this.invokeRank = invokeRank;
         this.returnRank = returnRank;
+        this.doubts = doubts;
+    }
+
+    /// What the reading of its answers left open.
+    public Doubts doubts() {
+        return doubts;
+    }
+
+    History with(Doubts others) {
+        return new History(columns, notes, invokeRank, returnRank, others);
     }
 
     /// The same for clients whose clocks may differ by this much. An operation came before another one only if it returned so much
@@ -71,14 +83,19 @@ public final class History {
         List<String> all = new ArrayList<>(notes);
         all.add(
                 "operations count as concurrent if the clocks of their clients may explain the order");
-        return new History(columns, all, invocations, returns);
+        return new History(
+                columns,
+                all,
+                invocations,
+                returns,
+                doubts.after(other -> other.withClockSkew(nanos)));
     }
 
     /// The same with one more note.
     History noted(String note) {
         List<String> all = new ArrayList<>(notes);
         all.add(note);
-        return new History(columns, all, invokeRank, returnRank);
+        return new History(columns, all, invokeRank, returnRank, doubts);
     }
 
     /// The operation that begins or ends at each rank.
@@ -111,7 +128,8 @@ public final class History {
             }
         }
         return copy.finished(
-                "%s operations were left out: %s".formatted(left, String.join(", ", kinds)));
+                        "%s operations were left out: %s".formatted(left, String.join(", ", kinds)))
+                .with(doubts.without(kinds).after(other -> other.without(kinds)));
     }
 
     public Operation operation(int i) {

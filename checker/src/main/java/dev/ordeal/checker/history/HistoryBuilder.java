@@ -20,7 +20,7 @@ public final class HistoryBuilder {
     static final int MAX_SEQUENCE = 999_999_999;
 
     /// The columns of a history, with an element for each operation.
-    static final class Columns {
+    static final class Columns implements Cloneable {
         private static final int FIRST_CAPACITY = 1 << 9;
 
         final Values values = new Values();
@@ -28,19 +28,11 @@ public final class HistoryBuilder {
         final Values processes = new Values();
         final List<NemesisEvent> nemesis = new ArrayList<>();
 
-        /// The name of the model that will judge it, if the reader knows that.
-        String model = "";
-
-        Vocabulary vocabulary = Vocabulary.NONE;
+        /// Says which model will judge it, if the reader knows that.
+        Import how = Import.USUAL;
 
         /// Whether answers are as a client of somebody else printed them, whatever model judges them.
         boolean verbatim;
-
-        /// Whether the user said that deletes keep their name, as `--ignore delete` does.
-        boolean plainDeletes;
-
-        /// The answer for a missing key.
-        @Nullable Object nothing;
 
         /// Whether the times are real.
         boolean timed = true;
@@ -74,12 +66,23 @@ public final class HistoryBuilder {
         /// Versions plus one, so that 0 means none.
         long[] version = new long[0];
 
-        /// Says which model will judge the history.
-        void readFor(Import how) {
-            model = how.model();
-            vocabulary = how.vocabulary();
-            nothing = how.nothing();
-            plainDeletes = how.operations().contains("delete=delete");
+        /// The line of each return in its file, until the answers are read.
+        int[] line = new int[0];
+
+        /// A copy of the columns that the reading of answers changes. It shares the others.
+        Columns copy() {
+            try {
+                Columns copy = (Columns) clone();
+                copy.f = Arrays.copyOf(f, size);
+                copy.key = Arrays.copyOf(key, size);
+                copy.argument = Arrays.copyOf(argument, size);
+                copy.result = Arrays.copyOf(result, size);
+                copy.outcome = Arrays.copyOf(outcome, size);
+                copy.error = error.clone();
+                return copy;
+            } catch (CloneNotSupportedException e) {
+                throw new IllegalStateException(e);
+            }
         }
 
         void resize(int capacity) {
@@ -278,6 +281,13 @@ public final class HistoryBuilder {
         columns.error[operation] = name + 1;
     }
 
+    void line(int operation, long line) {
+        if (operation >= columns.line.length) {
+            columns.line = Arrays.copyOf(columns.line, columns.outcome.length);
+        }
+        columns.line[operation] = (int) line;
+    }
+
     /// Sets the version of an operation ([History#version]).
     public void version(int operation, long version) {
         if (operation >= columns.version.length) {
@@ -340,16 +350,20 @@ public final class HistoryBuilder {
     /// The finished history. Calls that are still open have an unknown outcome.
     public History build() {
         separate();
-        Answers.read(this).forEach(this::note);
+        Doubts doubts = Answers.read(this);
+        columns.line = new int[0];
         forgetReturns();
         Spellings.unify(columns).forEach(this::note);
-        if (columns.vocabulary.operations().containsKey(Sums.ADDS_AND_GETS)) {
-            Sums.find(columns);
-        }
-        if (columns.model.endsWith("lock")) {
+        if (columns.how.model().endsWith("lock")) {
             Owners.name(columns);
         }
-        return Drains.asDequeues(finished(Math.max(0, nowNanos)));
+        return Drains.asDequeues(finished(Math.max(0, nowNanos))).with(doubts);
+    }
+
+    /// The history with its answers as they were recorded.
+    History snapshot() {
+        return new History(
+                columns.copy(), notes, columns.invokeRank, columns.returnRank, Doubts.NONE);
     }
 
     /// Takes the ranks from the returns of operations whose outcome turned out to be unknown.
@@ -361,7 +375,12 @@ public final class HistoryBuilder {
                         .filter(rank -> rank != History.NEVER)
                         .sorted()
                         .toArray();
-        for (int i = 0; i < columns.size && gone.length > 0; i++) {
+        if (gone.length == 0) {
+            return;
+        }
+        // A snapshot shares the old arrays.
+        columns.resize(columns.size);
+        for (int i = 0; i < columns.size; i++) {
             columns.invokeRank[i] += Arrays.binarySearch(gone, columns.invokeRank[i]) + 1;
             if (columns.outcome[i] == UNKNOWN) {
                 columns.returned[i] = Operation.NEVER;
@@ -381,6 +400,6 @@ public final class HistoryBuilder {
             columns.resize(columns.size);
         }
         columns.endNanos = endNanos;
-        return new History(columns, notes, columns.invokeRank, columns.returnRank);
+        return new History(columns, notes, columns.invokeRank, columns.returnRank, Doubts.NONE);
     }
 }

@@ -16,6 +16,7 @@ class HistoryCopy {
             invoke(i, process, history.f(i), history.invokedNanos(i));
         } else {
             complete(i, process, history.known(history.resultId(i)), history.returnedNanos(i));
+            copy.separate();
         }
     }
 

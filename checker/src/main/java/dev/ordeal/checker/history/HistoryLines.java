@@ -1,5 +1,7 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.answers.Fields;
+import dev.ordeal.checker.answers.Status;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,6 +23,9 @@ final class HistoryLines {
     static final class Line {
         static final long NO_TIME = Long.MIN_VALUE;
         static final int UNSEEN = -2;
+
+        /// Its place in the file, from 1.
+        long number;
 
         long time = NO_TIME;
         int process = UNSEEN;
@@ -123,6 +128,7 @@ final class HistoryLines {
                 invokes
                         ? builder.invoke(time, line.process, line.f, line.key, line.value)
                         : complete(line, time, type, f);
+        builder.line(operation, line.number);
         if (line.node >= 0) {
             columns.node[operation] = line.node + 1;
         }
@@ -160,7 +166,7 @@ final class HistoryLines {
                                     : new int[] {
                                         status, line.status, values.ofText("result"), line.value
                                     });
-        } else if (Said.status(values.get(line.status)) == Said.ABSENT) {
+        } else if (Fields.status("status", values.get(line.status)) == Status.ABSENT) {
             line.error = names.ofText("not found");
         }
     }
@@ -305,7 +311,7 @@ final class HistoryLines {
             builder.note("a read of nil was taken as " + meaning);
         }
         operations.notes().forEach(builder::note);
-        columns.readFor(how);
+        columns.how = how;
         if (coarse) {
             builder.noteCoarseTimes();
         }

@@ -1,6 +1,7 @@
 package dev.ordeal.checker.history;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The settings for what other tools' files leave open.
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param operations the names of operations that the file writes as numbers from 0, and as `set=put` what other names mean
 /// @param model the name of the model that will judge the history, for formats with more than every model needs; may be empty
 /// @param vocabulary of that model
+/// @param answers what the user says that answers mean: `cas=0:done`
 public record Import(
         boolean nilIsUnknown,
         boolean tuples,
@@ -21,12 +23,35 @@ public record Import(
         boolean sorted,
         List<String> operations,
         String model,
-        Vocabulary vocabulary) {
+        Vocabulary vocabulary,
+        List<String> answers) {
     /// The default settings: nil is absent, and nothing else is special.
     public static final Import USUAL = new Import(false, false, false);
 
     public Import {
         operations = List.copyOf(operations);
+        answers = List.copyOf(answers);
+    }
+
+    public Import(
+            boolean nilIsUnknown,
+            boolean tuples,
+            boolean refusals,
+            @Nullable TimeUnits unit,
+            boolean sorted,
+            List<String> operations,
+            String model,
+            Vocabulary vocabulary) {
+        this(
+                nilIsUnknown,
+                tuples,
+                refusals,
+                unit,
+                sorted,
+                operations,
+                model,
+                vocabulary,
+                List.of());
     }
 
     public Import(boolean nilIsUnknown, boolean tuples, boolean refusals) {
@@ -60,40 +85,99 @@ public record Import(
     }
 
     public Import withNilUnknown(boolean unknown) {
-        return new Import(unknown, tuples, refusals, unit, sorted, operations, model, vocabulary);
+        return new Import(
+                unknown, tuples, refusals, unit, sorted, operations, model, vocabulary, answers);
     }
 
     public Import withTuples(boolean keyed) {
         return new Import(
-                nilIsUnknown, keyed, refusals, unit, sorted, operations, model, vocabulary);
+                nilIsUnknown,
+                keyed,
+                refusals,
+                unit,
+                sorted,
+                operations,
+                model,
+                vocabulary,
+                answers);
     }
 
     public Import withRefusals(boolean observed) {
         return new Import(
-                nilIsUnknown, tuples, observed, unit, sorted, operations, model, vocabulary);
+                nilIsUnknown,
+                tuples,
+                observed,
+                unit,
+                sorted,
+                operations,
+                model,
+                vocabulary,
+                answers);
     }
 
     public Import withUnit(@Nullable TimeUnits times) {
         return new Import(
-                nilIsUnknown, tuples, refusals, times, sorted, operations, model, vocabulary);
+                nilIsUnknown,
+                tuples,
+                refusals,
+                times,
+                sorted,
+                operations,
+                model,
+                vocabulary,
+                answers);
     }
 
     public Import withSorted(boolean byTime) {
         return new Import(
-                nilIsUnknown, tuples, refusals, unit, byTime, operations, model, vocabulary);
+                nilIsUnknown,
+                tuples,
+                refusals,
+                unit,
+                byTime,
+                operations,
+                model,
+                vocabulary,
+                answers);
     }
 
     public Import withOperations(List<String> names) {
-        return new Import(nilIsUnknown, tuples, refusals, unit, sorted, names, model, vocabulary);
+        return new Import(
+                nilIsUnknown, tuples, refusals, unit, sorted, names, model, vocabulary, answers);
     }
 
     public Import withModel(String name) {
         return new Import(
-                nilIsUnknown, tuples, refusals, unit, sorted, operations, name, vocabulary);
+                nilIsUnknown,
+                tuples,
+                refusals,
+                unit,
+                sorted,
+                operations,
+                name,
+                vocabulary,
+                answers);
     }
 
     public Import withVocabulary(Vocabulary words) {
-        return new Import(nilIsUnknown, tuples, refusals, unit, sorted, operations, model, words);
+        return new Import(
+                nilIsUnknown, tuples, refusals, unit, sorted, operations, model, words, answers);
+    }
+
+    /// Adds rules as `--answers` takes them: `"put=ignored,cas=0:done"`.
+    public Import withAnswers(String... rules) {
+        Stream<String> added = Stream.of(rules).flatMap(some -> Stream.of(some.split(",", -1)));
+        List<String> joined = Stream.concat(answers.stream(), added).toList();
+        return new Import(
+                nilIsUnknown,
+                tuples,
+                refusals,
+                unit,
+                sorted,
+                operations,
+                model,
+                vocabulary,
+                joined);
     }
 
     /// The answer for a missing key.

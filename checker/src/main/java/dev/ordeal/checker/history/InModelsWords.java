@@ -14,12 +14,22 @@ public final class InModelsWords extends HistoryCopy {
     ///
     /// @param how with the model's name and vocabulary
     public static History of(History history, Import how) {
+        var again = history.doubts().again;
+        if (again != null) {
+            String[] rules = how.answers().toArray(String[]::new);
+            return again.apply(first ->
+                    first.withModel(how.model())
+                            .withVocabulary(how.vocabulary())
+                            .withAnswers(rules));
+        }
         InModelsWords words = new InModelsWords(history, how.vocabulary());
         int[] operationAt = history.operationByRank();
         for (int rank = 0; rank < operationAt.length; rank++) {
             words.event(rank, operationAt[rank]);
         }
-        words.copy.columns.readFor(how);
+        words.copy.columns.how = how;
+        words.copy.columns.verbatim = history.columns.verbatim;
+        words.copy.columns.line = history.columns.line;
         return words.built();
     }
 

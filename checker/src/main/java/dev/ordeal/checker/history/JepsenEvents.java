@@ -43,7 +43,7 @@ public final class JepsenEvents {
     /// Adds one line of Jepsen's history.
     public void add(long line, Map<?, ?> operation) {
         HistoryFormatException.within(
-                line, how.sorted() ? () -> wait(line, operation) : () -> take(operation));
+                line, how.sorted() ? () -> wait(line, operation) : () -> take(line, operation));
     }
 
     private void wait(long line, Map<?, ?> operation) {
@@ -59,7 +59,7 @@ public final class JepsenEvents {
         return operation.get("index") instanceof Long number ? number : -1;
     }
 
-    private void take(Map<?, ?> operation) {
+    private void take(long number, Map<?, ?> operation) {
         for (Object field : operation.keySet()) {
             if (!FIELDS.contains(String.valueOf(field)) && !clock.field().equals(field)) {
                 lines.unused.add(String.valueOf(field));
@@ -80,6 +80,7 @@ public final class JepsenEvents {
         }
         Values names = builder.columns.names;
         Line line = new Line();
+        line.number = number;
         line.nemesis = process instanceof String name && Histories.isNemesis(name);
         line.f = names.ofText(f);
         line.index = index(operation);
@@ -177,7 +178,8 @@ public final class JepsenEvents {
         } else {
             waiting.sort(Comparator.comparingLong(Waiting::atNanos));
         }
-        waiting.forEach(one -> HistoryFormatException.within(one.line, () -> take(one.operation)));
+        waiting.forEach(one ->
+                HistoryFormatException.within(one.line, () -> take(one.line, one.operation)));
         if (unnamed > 0) {
             note(
                     "the file has no calls but only what came of them: nothing is known of their time, and every transaction was taken to overlap with all others");

@@ -48,7 +48,7 @@ final class JsonlReader {
             try {
                 while (json.nextToken() != null) {
                     inside = json.currentTokenLocation().getLineNr();
-                    reader.event();
+                    reader.event(inside);
                     inside = 0;
                 }
             } catch (HistoryFormatException e) {
@@ -76,12 +76,13 @@ final class JsonlReader {
         return lines.history(how.unit() == null);
     }
 
-    private void event() throws IOException {
+    private void event(long number) throws IOException {
         if (!json.hasToken(JsonToken.START_OBJECT)) {
             throw new HistoryFormatException(
                     "expected one JSON object a line, as {\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}");
         }
         Line line = new Line();
+        line.number = number;
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String field = json.currentName();
             if (json.nextToken() != JsonToken.VALUE_NULL || !OPTIONAL.contains(field)) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.answers.UserRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +50,21 @@ public final class OperationNames {
             others.put(f, name);
         }
         return name;
+    }
+
+    /// The rules of `--answers`, by the model's names for their operations.
+    ///
+    /// @throws IllegalArgumentException if one is no rule, or about no operation of the model
+    public Map<String, UserRules> rules(List<String> answers) {
+        return UserRules.of(
+                answers,
+                f -> {
+                    if (isForeign(f)) {
+                        throw new IllegalArgumentException(
+                                "--answers names " + f + ", which is no operation of the model");
+                    }
+                    return of(f);
+                });
     }
 
     /// Whether the model is known, and has no such operation.

@@ -1,192 +1,19 @@
 package dev.ordeal.checker.history;
 
-import java.util.Collection;
-import java.util.Locale;
-import java.util.Map;
-import java.util.regex.Pattern;
+import dev.ordeal.checker.answers.Status;
 import org.jspecify.annotations.Nullable;
 
-/// What came of an operation, in the words of whoever recorded it: `"Err": "OK"`, `status: committed`, `success: false`.
+/// A [Status], for the readers of formats.
 public enum Said {
-    /// It happened.
     DONE,
-    /// It did not happen.
     REFUSED,
-    /// It did not happen, because it found another value or version than it expected.
     MISMATCH,
-    /// There was nothing: a read saw that, and a change had no effect.
     ABSENT,
-    /// It may have happened.
     UNKNOWN,
-    /// A word that is none of ours.
     UNCLEAR;
-
-    /// The SQLSTATE of a transaction that could not be serialized.
-    private static final long SERIALIZATION_FAILURE = 40_001;
-
-    private static final Pattern NO_ERROR =
-            Pattern.compile("|0+|none|nil|null|undefined|no|na|noerr(or)?|errnone|false");
-
-    private static final Pattern DONES =
-            Pattern.compile(
-                    "ok(ay)?|s|success(ful)?|succeed(ed)?|commit(ted)?|applied|stored|created|updated|deleted|inserted|written|done|completed?|finished|returned|ack(ed)?|acknowledged|found|hit|pass(ed)?|true|yes|acquired|granted|released|unlocked|renewed|swapped|enqueued|queued|nocontent|accepted");
-
-    private static final Pattern REFUSALS =
-            Pattern.compile(
-                    "abort(ed)?|(rolled|roll)back|rejected|conflict|alreadyexists|duplicatekey|insufficient(funds|balance)|(err)?wronggroup|40001|40p01");
-
-    /// Parts of the errors with which databases say that they rolled a transaction back.
-    private static final Pattern ROLLBACKS =
-            Pattern.compile(
-                    "(?i)could not serialize|serialization.?(failure|error)|deadlock.?(detected|found)|(sqlstate|code)\\W{1,3}40(001|P01)|write.?conflict|duplicate key value|restart transaction");
-
-    /// Errors that no store would keep as a value.
-    private static final Pattern TROUBLE =
-            Pattern.compile(
-                    "(?is)(\\(error\\)|-?err(or)?)([: ].*)?|.*(timed.?out|timeout|deadline.?exceeded|connection.?(refused|reset)|unavailable)(error|exception)?([: ].*)?|E(CONN[A-Z]+|PIPE)");
-
-    private static final Pattern MISMATCHES =
-            Pattern.compile(
-                    "(version)?mismatch|errversion|(compare|cas|precondition)failed|failedprecondition|conditionalcheckfailed(exception)?|(lock)?(busy|held|taken)|already(locked|held)|not(acquired|granted|owner|holder|held)|wouldblock|(queue)?(is)?full");
-
-    /// These are refusals as a status. As the text of an error, they do not say whether it happened.
-    private static final Pattern FAILURES =
-            Pattern.compile("f|fail(ed|ure)?|refused|denied|false|no|nok|notok");
-
-    /// Parts of usual errors, none of which says whether the operation happened.
-    private static final Pattern ERROR =
-            Pattern.compile(
-                    "^ko$|err|fail|exce|time|refus|reject|deni|avail|abort|lost|unkn|info|indet|maybe|pend|not|cancel|inter|clos|broke|reset|conn|retr|busy|leader|eof|dead|down|crash|panic|reach|limit|ambig|expire|dropp|bad|invalid|exhaust|loss|range|impl|auth");
-
-    /// Reads a field that says how it went: a word, a boolean, or the number of a status as in HTTP.
-    static Said status(@Nullable Object status) {
-        return switch (status) {
-            case null -> DONE;
-            case Boolean done -> done ? DONE : REFUSED;
-            case Long number -> number == SERIALIZATION_FAILURE ? REFUSED : code(number);
-            case String text when text.matches("\\d{1,3}(\\s.*)?") ->
-                    code(Long.parseLong(text.replaceAll("\\s.*", "")));
-            case String text -> {
-                String word = Vocabulary.plain(text);
-                if (text.isBlank()) {
-                    yield DONE;
-                }
-                Said known = FAILURES.matcher(word).matches() ? REFUSED : words(text);
-                yield known == UNCLEAR && ERROR.matcher(word).find() ? UNKNOWN : known;
-            }
-            default -> UNCLEAR;
-        };
-    }
-
-    /// Reads a field that is true if something went wrong or is not known, such as `aborted`, or false if nothing was `found`; or a
-    /// `state`, which may have nothing to do with the outcome. It is unclear if the name is none of the usual ones.
-    static Said flag(String name, @Nullable Object value) {
-        if (!(value instanceof Boolean set)) {
-            boolean state = name.equals("state") && value instanceof String;
-            return state ? word(Vocabulary.plain(String.valueOf(value))) : UNCLEAR;
-        }
-        return switch (name) {
-            case "failed", "aborted", "rejected", "refused", "conflict" -> set ? REFUSED : DONE;
-            case "unknown", "persisted", "timeout", "timedout" -> set ? UNKNOWN : DONE;
-            case "found", "exists", "present" -> set ? DONE : ABSENT;
-            case "done" -> set ? DONE : UNKNOWN;
-            default -> UNCLEAR;
-        };
-    }
 
     /// Reads a field with an error. Most errors do not say whether the operation happened.
     public static Said error(@Nullable Object error) {
-        return switch (error) {
-            case null -> DONE;
-            case Boolean failed -> failed ? UNKNOWN : DONE;
-            case Long number when number == SERIALIZATION_FAILURE -> REFUSED;
-            case Long number when number == 404 -> ABSENT;
-            case Long number -> number == 0 ? DONE : UNKNOWN;
-            case Map<?, ?> details -> details.isEmpty() ? DONE : detailed(details);
-            case Collection<?> several -> several.isEmpty() ? DONE : UNKNOWN;
-            default -> {
-                String word = Vocabulary.plain(error.toString());
-                Said known = NO_ERROR.matcher(word).matches() ? DONE : words(error.toString());
-                boolean sentence = error.toString().strip().contains(" ");
-                boolean usual = sentence || ERROR.matcher(word).find();
-                yield known == UNCLEAR && usual ? UNKNOWN : known;
-            }
-        };
-    }
-
-    /// An error with parts, such as a code and a message.
-    private static Said detailed(Map<?, ?> error) {
-        return error.values().stream()
-                .filter(String.class::isInstance)
-                .map(part -> words(part.toString()))
-                .filter(said -> said != DONE && said != UNCLEAR)
-                .findFirst()
-                .orElse(UNKNOWN);
-    }
-
-    /// Reads the text that a change answered. It may be an id, which has parts of words by chance.
-    static Said answer(String text) {
-        Said said = status(text);
-        boolean id = !text.contains(" ") && text.chars().anyMatch(Character::isDigit);
-        return said == UNKNOWN && id ? UNCLEAR : said;
-    }
-
-    /// The number, truth or null that a text spells; otherwise the text.
-    static @Nullable Object bare(String text) {
-        return switch (text.toLowerCase(Locale.ROOT)) {
-            case "true" -> true;
-            case "false" -> false;
-            case "nil", "(nil)", "<nil>", "null", "none", "" -> null;
-            default ->
-                    FileClock.number(text.replace("(integer) ", "")) instanceof Long number
-                            ? number
-                            : text;
-        };
-    }
-
-    /// Whether the answer of a read is an error.
-    static boolean isTrouble(String text) {
-        return TROUBLE.matcher(text).matches();
-    }
-
-    private static Said words(String text) {
-        if (ROLLBACKS.matcher(text).find() && !text.contains("ambiguous")) {
-            return REFUSED;
-        }
-        return WordsForNothing.namesAMissingKey(text) ? ABSENT : word(Vocabulary.plain(text));
-    }
-
-    private static Said word(String word) {
-        if (DONES.matcher(word).matches()) {
-            return DONE;
-        }
-        if (REFUSALS.matcher(word).matches()) {
-            return REFUSED;
-        }
-        if (MISMATCHES.matcher(word).matches()) {
-            return MISMATCH;
-        }
-        return WordsForNothing.isNotFound(word) ? ABSENT : UNCLEAR;
-    }
-
-    /// Reads a status of HTTP or, up to 16, of gRPC. Only a 1 may also mean success, so it is neither.
-    private static Said code(long status) {
-        if (status == 0 || status / 100 == 2) {
-            return DONE;
-        }
-        return switch (Math.clamp(status, 0, 999)) {
-            case 5, 404 -> ABSENT;
-            case 412, 423 -> MISMATCH;
-            // Invalid argument, exists already, no permission, failed precondition, aborted, out of
-            // range, not implemented, not authenticated.
-            case 3, 6, 7, 9, 10, 11, 12, 16 -> REFUSED;
-            case 2, 4, 8, 13, 14, 15, 408 -> UNKNOWN;
-            default ->
-                    switch (Math.clamp(status / 100, 0, 9)) {
-                        case 4 -> REFUSED;
-                        case 5 -> UNKNOWN;
-                        default -> UNCLEAR;
-                    };
-        };
+        return valueOf(Status.error(error).name());
     }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.answers.WordsForNothing;
 import dev.ordeal.checker.history.HistoryBuilder.Columns;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -140,7 +141,7 @@ final class Spellings {
             }
         }
         Arrays.sort(writes, 0, writeCount);
-        Set<String> reading = columns.vocabulary.asking();
+        Set<String> reading = columns.how.vocabulary().asking();
         for (int i = 0; i < columns.size; i++) {
             String f = f(i);
             if (accounts) {
@@ -150,7 +151,8 @@ final class Spellings {
                 columns.argument[i] = steps.replaced(columns.argument[i], 0, this::asSum);
             }
             if (!accounts && !COUNTS.contains(f)) {
-                boolean reads = reading.contains(f);
+                // The table of answers has read the words that stand alone.
+                boolean reads = reading.contains(f) && !values.isText(columns.result[i]);
                 columns.result[i] =
                         steps.replaced(
                                 columns.result[i],
@@ -245,9 +247,11 @@ final class Spellings {
         if (written.get(value)) {
             return value;
         }
-        if (reads && WordsForNothing.isNothing(seen)) {
+        if (reads
+                && WordsForNothing.isNothing(seen)
+                && !columns.how.vocabulary().initial().contains(seen)) {
             nothing = true;
-            return values.of(columns.nothing);
+            return values.of(columns.how.nothing());
         }
         // Where only numbers were written, a text may be a sum, which nobody wrote.
         if (digits && !texts.get(key + 1)) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.answers.Fields;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,7 +40,7 @@ final class StepNames {
                 values.get(step) instanceof Map<?, ?> map ? FieldNames.plain(map) : Map.of();
         Object name = fields.first(parts, NAME);
         Object key = fields.first(parts, "key|k");
-        Object value = fields.first(parts, Wrappings.VALUE + "|result");
+        Object value = fields.first(parts, Fields.VALUE + "|result");
         return name == null || key == null ? step : values.of(Arrays.asList(name, key, value));
     }
 

@@ -2,7 +2,8 @@ package dev.ordeal.checker.history;
 
 import static java.util.stream.Collectors.toSet;
 
-import java.util.Locale;
+import dev.ordeal.checker.answers.Status;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,8 +13,12 @@ import java.util.Set;
 /// @param operations by their names: what it means if one was denied
 /// @param synonyms what people also call an operation, and its name in the model
 /// @param replies by the names of operations: what they answer. The answers of others reach the model as they are
+/// @param initial the values that the object began with: an answer that is one of them is no word and no code
 public record Vocabulary(
-        Map<String, Denial> operations, Map<String, String> synonyms, Map<String, Reply> replies) {
+        Map<String, Denial> operations,
+        Map<String, String> synonyms,
+        Map<String, Reply> replies,
+        List<Object> initial) {
     /// Nothing is known of the model, so names are left as they are.
     public static final Vocabulary NONE = new Vocabulary(Map.of(), Map.of(), Map.of());
 
@@ -21,6 +26,14 @@ public record Vocabulary(
         operations = Map.copyOf(operations);
         synonyms = Map.copyOf(synonyms);
         replies = Map.copyOf(replies);
+        initial = List.copyOf(initial);
+    }
+
+    public Vocabulary(
+            Map<String, Denial> operations,
+            Map<String, String> synonyms,
+            Map<String, Reply> replies) {
+        this(operations, synonyms, replies, List.of());
     }
 
     /// What it means if the operation with this name, which is the model's, was denied.
@@ -54,6 +67,6 @@ public record Vocabulary(
 
     /// A name in lower case, with only its letters and digits.
     public static String plain(String name) {
-        return name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
+        return Status.plain(name);
     }
 }

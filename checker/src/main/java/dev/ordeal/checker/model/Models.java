@@ -42,6 +42,7 @@ public final class Models {
                     new DeclaredList("declared-list"),
                     new MultiRegister("multi-register"),
                     new Bank("bank"),
+                    new Bank("overdraft-bank", new Bank.Accounts(false, Map.of()), true),
                     new Mutex("mutex"),
                     new OwnedLock("lock"),
                     new LeaseLock("lease-lock", false),

@@ -12,13 +12,13 @@ import java.util.Optional;
 ///
 /// The value of a watch may be the revision from which it watches. As in etcd, a store begins at revision 1, and each change of any key
 /// raises it. The model sees one key, so it knows only the latest change with which such a watch may begin: that if no other key changed.
+/// The judge compares the revisions of all keys afterwards.
 @Knows(
         reads = "get read watch",
         writes = "put write",
         changes = "delete",
         refusable = "cas",
-        also = {Also.GET, Also.PUT, Also.DELETE, Also.CAS},
-        replies = "OWN: put write cas")
+        also = {Also.GET, Also.PUT, Also.DELETE, Also.CAS})
 public record WatchedRegister(String name) implements OwnModel<List<Object>> {
     /// The revision of a store's first change.
     private static final long FIRST_REVISION = 2;

@@ -82,6 +82,7 @@ class EnginesAgreeTest {
                     of("bounded-queue", RandomHistories.bounded()),
                     of("etcd", RandomHistories.store(), RandomHistories.requests()),
                     of("bank", RandomHistories.bank()),
+                    of("overdraft-bank", RandomHistories.bank()),
                     of("lease-lock", RandomHistories.lease(false)),
                     of("reentrant-lock", RandomHistories.lease(true)),
                     of("semaphore", RandomHistories.mutex()),

@@ -4,6 +4,8 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.checker.KnownOperations;
+import dev.ordeal.checker.answers.UserRules;
+import dev.ordeal.checker.history.ClientFiles;
 import dev.ordeal.checker.history.Formats;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
@@ -12,6 +14,7 @@ import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.checker.history.Import;
 import dev.ordeal.checker.history.TimeUnits;
 import dev.ordeal.workloads.cli.terminal.Choices;
+import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
@@ -79,6 +82,20 @@ final class HistoryFiles implements Serializable {
     private List<String> operations = List.of();
 
     @Option(
+            names = "--answers",
+            paramLabel = "RULES",
+            split = ",",
+            description =
+                    "What answers mean where the model's table does not say it, or says otherwise: put=ignored,cas=0:done,incr=old,get.ok=found. An undecided verdict names the rule that it needs.")
+    private List<String> answers = List.of();
+
+    @Option(
+            names = "--join",
+            description =
+                    "Judge the files of a folder that are named after clients as one history, also if their times do not overlap or they name the same client.")
+    private boolean join;
+
+    @Option(
             names = "--ignore",
             paramLabel = "NAMES",
             split = ",",
@@ -115,13 +132,35 @@ final class HistoryFiles implements Serializable {
         new Names().require("format", format);
         new Units().require("unit of time", unit);
         new Meanings().require("meaning of nil", nil);
+        try {
+            UserRules.of(answers, f -> f);
+        } catch (IllegalArgumentException e) {
+            throw new WrongArgument("%s", e.getMessage());
+        }
+    }
+
+    /// Why the files of a folder are not judged; empty if they are one history.
+    Optional<String> doubt(Path folder) {
+        String sentence =
+                "the files look like the clients of one history, but %s: add --join if they are, or name the files to judge each alone";
+        return join ? Optional.empty() : ClientFiles.doubt(folder).map(sentence::formatted);
     }
 
     /// All options: equal ones have the same text.
     @Override
     public String toString() {
         return Stream.of(
-                        format, nil, tuples, refusals, unit, sorted, operations, ignored, clockSkew)
+                        format,
+                        nil,
+                        tuples,
+                        refusals,
+                        unit,
+                        sorted,
+                        operations,
+                        ignored,
+                        clockSkew,
+                        answers,
+                        join)
                 .map(String::valueOf)
                 .collect(joining(" "));
     }
@@ -169,6 +208,7 @@ final class HistoryFiles implements Serializable {
                                 Optional.ofNullable(unit).flatMap(TimeUnits::labelled).orElse(null))
                         .withSorted(sorted)
                         .withOperations(named())
+                        .withAnswers(answers.toArray(String[]::new))
                         .withVocabulary(KnownOperations.of(check))
                         .withModel(check.replaceAll("(?s) from .*", "").replaceAll(".* ", ""));
         History history = Histories.read(file, known, how);

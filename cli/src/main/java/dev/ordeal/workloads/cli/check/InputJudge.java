@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -127,6 +128,13 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
                 String suite = settings.junit ? JUnitReport.asSuite(run.junit()) : "";
                 return row(path, judged, suite, alone);
             }
+            Optional<String> doubt = settings.files.doubt(file);
+            if (doubt.isPresent()) {
+                if (alone && !settings.json) {
+                    say(out, "UNDECIDED: " + doubt.get());
+                }
+                return undecided(path, settings.check, doubt.get());
+            }
             Start start = Start.of(settings.check, settings.files.read(file, settings.check));
             History history = start.history();
             JudgedRun judged = JudgedRun.history(history, start.check(), page, judge, bounds);
@@ -179,9 +187,13 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
     }
 
     private Row interrupted(Path path) {
-        Verdict verdict = new Verdict.Undecided("it was interrupted before it was judged");
+        return undecided(path, "interrupted", "it was interrupted before it was judged");
+    }
+
+    private Row undecided(Path path, String check, String why) {
+        Verdict verdict = new Verdict.Undecided(why);
         if (settings.json) {
-            Finding finding = new Finding("interrupted", verdict, Map.of());
+            Finding finding = new Finding(check, verdict, Map.of());
             ObjectNode said = VerdictJson.toJson(new Judgement(List.of(finding)));
             say(out, said.put("path", path.toString()).toString());
         }

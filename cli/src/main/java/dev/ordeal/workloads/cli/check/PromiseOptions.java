@@ -32,6 +32,7 @@ final class PromiseOptions {
                     "monotonic-writes",
                     "writes-follow-reads");
 
+    private static final List<String> BANKS = List.of("bank", "overdraft-bank");
     private static final List<String> WHOLE = List.of("set-full", "log");
 
     private static final List<String> WITH_SESSIONS = List.of("register", "cas-register", "kv");
@@ -48,7 +49,7 @@ final class PromiseOptions {
             names = "--initial",
             paramLabel = "VALUE",
             description =
-                    "The value of the object before the first operation, as JSON or text; or of each key, {\"x\": 0, \"y\": 0}, also for transactions. For registers, kv, get-and-set, counter, sets, queues and lists (their elements, [1, 2]), multi-register and bank (a map), semaphore (its number of permits, required) and bounded-queue (its capacity, required).")
+                    "The value of the object before the first operation, as JSON or text; or of each key, {\"x\": 0, \"y\": 0}. Both also for transactions. For registers, kv, get-and-set, counter, sets, queues and lists (their elements, [1, 2]), multi-register and bank (a map, or a list of balances), semaphore (its number of permits, required) and bounded-queue (its capacity, required).")
     private @Nullable String initial;
 
     @Option(
@@ -57,7 +58,7 @@ final class PromiseOptions {
             completionCandidates = Levels.class,
             converter = OurName.class,
             description =
-                    "The consistency level that the history must have: ${COMPLETION-CANDIDATES}. The first two are for any single object, the next four for registers, the others for transactions. Default: linearizable; for transactions, strict-serializable.")
+                    "The consistency level that the history must have: ${COMPLETION-CANDIDATES}. The first two are for any single object, the next four for registers, the others for transactions. For a bank, snapshot-isolation judges only the total. Default: linearizable; for transactions, strict-serializable.")
     private @Nullable String consistency;
 
     @Option(
@@ -100,6 +101,11 @@ final class PromiseOptions {
             new Names().require("model", name);
         }
         new Levels().require("consistency model", consistency);
+        if (name != null
+                && BANKS.contains(name)
+                && ConsistencyModel.SNAPSHOT_ISOLATION.title().equals(consistency)) {
+            return Optional.of(consistency + " " + started(name));
+        }
         boolean transactions = name != null && TRANSACTIONS.contains(name);
         if (consistency != null && transactions == OBJECT_LEVELS.contains(consistency)) {
             throw transactions
@@ -111,10 +117,17 @@ final class PromiseOptions {
         WrongArgument.when(
                 (linearizableKeys || sequentialKeys) && !REGISTERS.equals(name),
                 "--linearizable-keys and --sequential-keys are for --model rw-register");
-        boolean byKey = initial != null && Start.keys(initial).isPresent();
-        if (initial != null && (name == null || (transactions && !byKey))) {
-            throw new WrongArgument(
-                    "--initial is for a --model, and for transactions a map of keys: {\"x\": 0}");
+        WrongArgument.when(initial != null && name == null, "--initial is for a --model");
+        if (initial != null
+                && (transactions || "multi-register".equals(name))
+                && Start.keys(initial).isEmpty()) {
+            boolean fits =
+                    "list-append".equals(name)
+                            ? Start.elements(initial).isPresent()
+                            : !initial.startsWith("{");
+            WrongArgument.when(
+                    !fits,
+                    "--initial is one value for all keys (for list-append a list), or JSON with that of each: {\"x\": 0}");
         }
         if (name == null) {
             return Optional.empty();
@@ -172,7 +185,10 @@ final class PromiseOptions {
                                 .flatMap(Models::adding)
                                 .isPresent();
         boolean known =
-                elements || Start.keys(initial).isPresent() || Models.named(started).isPresent();
+                (name.equals("multi-register") && linearizable())
+                        || elements
+                        || Start.keys(initial).isPresent()
+                        || Models.named(started).isPresent();
         WrongArgument.when(!known, "--model %s cannot start with %s", name, initial);
         return started;
     }

@@ -58,7 +58,7 @@ public final class ResultTable {
 
     /// Shortens a sentence for the table. The page and the JSON have the whole sentence.
     private static String cut(String sentence) {
-        boolean fits = sentence.length() <= MAX_LENGTH;
+        boolean fits = sentence.length() <= MAX_LENGTH || sentence.contains("--answers");
         return fits ? sentence : sentence.substring(0, MAX_LENGTH) + " …";
     }
 }

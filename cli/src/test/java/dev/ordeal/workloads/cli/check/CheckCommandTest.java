@@ -258,6 +258,8 @@ final class CheckCommandTest {
         file(
                 "torn.edn",
                 """
+                {:process 0, :type :invoke, :f :read}
+                {:process 0, :type :ok, :f :read, :value nil}
                 {:process 0, :type :invoke, :f :write, :value 1}
                 {:process 0, :type :ok, :f :write, :value 1}
                 {:process 0, :type :inv\
@@ -388,6 +390,8 @@ final class CheckCommandTest {
                 {:process 0, :type :invoke, :f :write, :value 1}
                 {:process 0, :type :ok, :f :write, :value 1}
                 {:process 0, :type :invoke, :f :read, :value nil}
+                {:process 0, :type :ok, :f :read, :value 1}
+                {:process 0, :type :invoke, :f :read, :value nil}
                 {:process 0, :type :ok, :f :read, :value nil}
                 """);
         assertThat(check("@nil.edn", "--model", "register")).isEqualTo(1);
@@ -398,6 +402,8 @@ final class CheckCommandTest {
                 """
                 {:process 0, :type :invoke, :f :write, :value 1}
                 {:process 0, :type :ok, :f :write, :value 1}
+                {:process 0, :type :invoke, :f :read, :value nil}
+                {:process 0, :type :ok, :f :read, :value 1}
                 {:process 0, :type :invoke, :f :cas, :value [1 2]}
                 {:process 0, :type :fail, :f :cas, :value [1 2]}
                 """);
@@ -483,5 +489,25 @@ final class CheckCommandTest {
         assertThat(out.toString())
                 .startsWith(
                         "UNDECIDED: the history is undecided: it took longer than the allowed 0 ms");
+    }
+
+    @Test
+    void theUserSaysWhatAFieldOfALineMeans() throws IOException {
+        file("won.csv", "op,value,won,start,end\nwrite,1,,1,2\ncas,\"[3,4]\",false,3,4\n");
+        assertThat(check("@won.csv", "--model", "register")).isEqualTo(2);
+        assertThat(out.toString()).contains("line 3: cas answered", "--answers cas.won=done");
+        assertThat(check("@won.csv", "--model", "register", "--answers", "cas.won=done")).isZero();
+        assertThat(check("@won.csv", "--model", "register", "--answers", "cas.won=refused"))
+                .isEqualTo(1);
+        assertThat(check("@won.csv", "--model", "register", "--answers", "cas")).isEqualTo(254);
+    }
+
+    @Test
+    void clientsOfDifferentTimesAreJoinedOnlyOnRequest() throws IOException {
+        file("run/client-1.csv", "client,op,value,start,end\n1,write,1,1,2\n");
+        file("run/client-2.csv", "client,op,value,start,end\n2,read,1,3,4\n");
+        assertThat(check("@run", "--model", "register")).isEqualTo(2);
+        assertThat(out.toString()).contains("their times do not overlap: add --join");
+        assertThat(check("@run", "--model", "register", "--join")).isZero();
     }
 }

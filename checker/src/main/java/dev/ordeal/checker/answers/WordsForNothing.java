@@ -1,10 +1,10 @@
-package dev.ordeal.checker.history;
+package dev.ordeal.checker.answers;
 
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// How clients and stores say that there was nothing.
-final class WordsForNothing {
+public final class WordsForNothing {
     private static final Pattern NILS = Pattern.compile("nil|null|none|undefined");
 
     private static final Pattern NOT_FOUND =
@@ -19,14 +19,14 @@ final class WordsForNothing {
     private WordsForNothing() {}
 
     /// Whether an answer is a word for nothing, as `(nil)` in Redis, `null` or `not found`.
-    static boolean isNothing(@Nullable Object answer) {
+    public static boolean isNothing(@Nullable Object answer) {
         return answer instanceof String text
-                && (NILS.matcher(Vocabulary.plain(text)).matches() || isNotFound(text));
+                && (NILS.matcher(Status.plain(text)).matches() || isNotFound(text));
     }
 
     /// Whether a status or an error says that there was nothing, as `ErrNoKey` does.
     static boolean isNotFound(String text) {
-        return NOT_FOUND.matcher(Vocabulary.plain(text)).matches();
+        return NOT_FOUND.matcher(Status.plain(text)).matches();
     }
 
     /// The same for the whole text of an error: `KeyError: 'x'`.

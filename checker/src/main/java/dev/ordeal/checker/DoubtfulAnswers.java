@@ -1,0 +1,130 @@
+package dev.ordeal.checker;
+
+import dev.ordeal.checker.answers.SecondReading;
+import dev.ordeal.checker.answers.SecondReading.Weight;
+import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.history.Denial;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Vocabulary;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Makes a finding undecided if it depends on what an answer means, and names the options that decide it.
+///
+/// @param check judges the same record with another history
+record DoubtfulAnswers(
+        History history,
+        Vocabulary words,
+        BiFunction<History, Bounds, Finding> check,
+        Bounds bounds) {
+
+    Finding limit(Finding finding) {
+        List<String> unclear = history.doubts().unclear();
+        if (finding.verdict() instanceof Verdict.Violated violated) {
+            // Unclear answers have unknown outcomes, so a violation holds whatever they mean.
+            return finding.with(unlessExplained(violated));
+        }
+        if (!unclear.isEmpty()) {
+            return finding.with(new Verdict.Undecided(String.join("; ", unclear)));
+        }
+        List<SecondReading> strong =
+                history.doubts().readings().stream()
+                        .filter(reading -> reading.weight() == Weight.STRONG)
+                        .toList();
+        if (!strong.isEmpty()
+                && check.apply(history.doubts().under(strong), bounds).verdict()
+                        instanceof Verdict.Violated violated) {
+            return finding.with(undecided(strong, defaults(), rules(strong), violated));
+        }
+        return finding;
+    }
+
+    private Verdict unlessExplained(Verdict.Violated violated) {
+        long start = System.nanoTime();
+        for (List<SecondReading> readings : combinations()) {
+            Duration rest = bounds.time().minusNanos(System.nanoTime() - start);
+            if (!rest.isPositive()) {
+                return notDecided(readings, violated);
+            }
+            History other = history.doubts().under(readings);
+            boolean weak = readings.stream().anyMatch(reading -> reading.weight() == Weight.WEAK);
+            if (weak
+                    && violated.evidence().stream().noneMatch(piece -> isReadLater(other, piece))) {
+                continue;
+            }
+            Verdict verdict =
+                    check.apply(other, bounds.withTime(rest).withExplainTime(Duration.ZERO))
+                            .verdict();
+            if (verdict instanceof Verdict.Valid) {
+                return undecided(readings, rules(readings), defaults(), violated);
+            }
+            if (verdict instanceof Verdict.Undecided) {
+                return notDecided(readings, violated);
+            }
+        }
+        return violated;
+    }
+
+    /// All that the user could say, the shortest first.
+    private List<List<SecondReading>> combinations() {
+        List<List<SecondReading>> combinations = new ArrayList<>(List.of(List.of()));
+        for (SecondReading reading : history.doubts().readings()) {
+            for (List<SecondReading> others : List.copyOf(combinations)) {
+                if (others.stream().noneMatch(reading::excludes)) {
+                    combinations.add(Stream.concat(others.stream(), Stream.of(reading)).toList());
+                }
+            }
+        }
+        return combinations.stream().skip(1).sorted(Comparator.comparingInt(List::size)).toList();
+    }
+
+    private boolean isReadLater(History other, Evidence evidence) {
+        int last = evidence.operations().stream().max(Comparator.naturalOrder()).orElse(0);
+        return IntStream.range(last, other.size())
+                .anyMatch(i ->
+                        other.keyId(i) == other.keyId(last)
+                                && words.denial(other.f(i)) == Denial.NOTHING
+                                && Observations.observes(other, words, i));
+    }
+
+    private static Verdict undecided(
+            List<SecondReading> readings,
+            String excusing,
+            String accusing,
+            Verdict.Violated violated) {
+        return new Verdict.Undecided(
+                "the answers of %s have two usual meanings. With --answers %s there is no violation. With --answers %s it is violated: %s"
+                        .formatted(
+                                joined(readings, SecondReading::f, " and "),
+                                excusing,
+                                accusing,
+                                violated.sentence()));
+    }
+
+    private Verdict notDecided(List<SecondReading> readings, Verdict.Violated violated) {
+        return new Verdict.Undecided(
+                "answers have two usual meanings. With --answers %s it was not decided. With --answers %s it is violated: %s"
+                        .formatted(rules(readings), defaults(), violated.sentence()));
+    }
+
+    static String rules(List<SecondReading> readings) {
+        return joined(readings, reading -> reading.f() + reading.rule(), ",");
+    }
+
+    /// Rules out every second reading, so that one more command decides.
+    private String defaults() {
+        return joined(history.doubts().readings(), reading -> reading.f() + "=default", ",");
+    }
+
+    private static String joined(
+            List<SecondReading> readings, Function<SecondReading, String> part, String between) {
+        return readings.stream().map(part).distinct().collect(Collectors.joining(between));
+    }
+}

@@ -1,0 +1,286 @@
+package dev.ordeal.checker.answers;
+
+import dev.ordeal.checker.answers.Meaning.Bare;
+import dev.ordeal.checker.answers.Meaning.Changed;
+import dev.ordeal.checker.answers.Meaning.Found;
+import dev.ordeal.checker.answers.Meaning.Value;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The table of `docs/reference/histories.md` for one operation, under the rules of the user. An answer that neither has is
+/// [Status#UNCLEAR].
+public final class AnswerTable {
+    /// What PostgreSQL answers to a change.
+    private static final Pattern TAG =
+            Pattern.compile("(?:INSERT \\d+|UPDATE|DELETE|MERGE) (\\d+)");
+
+    /// An ETag, or the id of a message or a lease.
+    private static final Pattern ID = Pattern.compile("(?=.*\\d)\\S+");
+
+    final String f;
+    final Row row;
+    final UserRules rules;
+
+    /// Only [SecondReading] looks at them.
+    final Set<Shape> shapes = EnumSet.noneOf(Shape.class);
+
+    /// @throws IllegalArgumentException if the user's rule is not for such an operation
+    public AnswerTable(String f, Row row, UserRules rules) {
+        boolean fits =
+                switch (rules.convention) {
+                    case "new" -> row == Row.SUM || row == Row.LOCK;
+                    case "old" -> row == Row.SUM || row == Row.CAS || row == Row.DELETE;
+                    case "found" -> row == Row.DELETE;
+                    case "count", "errno" -> !row.shows();
+                    case "value" -> row.shows() || row.isOwn();
+                    default -> true;
+                };
+        if (!fits) {
+            throw new IllegalArgumentException(
+                    "--answers %s=%s is not for this operation".formatted(f, rules.convention));
+        }
+
+        this.f = f;
+        this.row = row;
+        this.rules = rules;
+    }
+
+    public Row row() {
+        return row;
+    }
+
+    /// Whether a map with a field of this name may be around an answer.
+    public static boolean mayWrap(String field) {
+        String name = Fields.plainName(field);
+        return Fields.matches(name, Wrapping.PARTS) || Fields.isStatus(name, true);
+    }
+
+    public Meaning meaning(Request request, @Nullable Object answer) {
+        Meaning meaning = new Wrapping(row, rules, request, shapes).open(answer);
+        if (meaning instanceof Bare(Object bare)) {
+            meaning = row.shows() ? shown(request, bare) : changed(request, bare);
+        } else if (meaning instanceof Status status) {
+            said(status);
+        } else if (row != Row.DELETE) {
+            said(Status.DONE);
+        }
+        boolean error = meaning == Status.UNKNOWN || meaning == Status.REFUSED;
+        return switch (rules.convention) {
+            case "ignored" -> error || rules.outcome("", answer) != null ? meaning : Status.DONE;
+            case "value" -> new Value(answer);
+            case "found" -> meaning == Status.DONE ? new Changed() : meaning;
+            default -> meaning;
+        };
+    }
+
+    /// The meaning of a return without an answer.
+    public Meaning missing() {
+        shapes.add(Shape.MISSING);
+        return rules.convention.equals("found")
+                ? new Changed()
+                : Objects.requireNonNullElse(rules.outcome("", null), Status.DONE);
+    }
+
+    /// Whether a return that repeats its argument has no answer, as in Jepsen's histories.
+    public boolean isEcho() {
+        shapes.add(Shape.ECHO);
+        return (row == Row.SUM ? f.equals("add") : row != Row.EXISTS)
+                && rules.outcomes.isEmpty()
+                && (rules.convention.isEmpty() || rules.convention.equals("default"));
+    }
+
+    /// Notes an outcome that words, fields or an error said.
+    public Status said(Status status) {
+        switch (status) {
+            case DONE -> shapes.add(Shape.DONE);
+            case ABSENT -> shapes.add(Shape.ABSENT);
+            case MISMATCH -> shapes.add(Shape.REFUSED);
+            case REFUSED, UNKNOWN, UNCLEAR -> {}
+        }
+        return status;
+    }
+
+    /// Whether writes answered both 1 and 0, and the table took all for done.
+    public boolean ignoredZeros() {
+        return row == Row.WRITE
+                && rules.convention.isEmpty()
+                && shapes.containsAll(Set.of(Shape.ZERO, Shape.ONE))
+                && !shapes.contains(Shape.OTHER_NUMBER);
+    }
+
+    public boolean mayBeARevision(long answer) {
+        return Shape.of(answer) == Shape.OTHER_NUMBER && !rules.convention.equals("ignored");
+    }
+
+    /// The options that could explain an unclear answer.
+    public String advice(Request request, @Nullable Object answer) {
+        Meaning inside = new Wrapping(row, rules, request, shapes).open(answer);
+        return UserRules.advice(
+                f, row, request, inside instanceof Bare(Object bare) ? bare : answer);
+    }
+
+    private Meaning shown(Request request, @Nullable Object answer) {
+        Value value = new Value(answer);
+        if (answer == null || request.isValue(answer)) {
+            return value;
+        }
+        return switch (answer) {
+            case String text when text.isEmpty() -> {
+                shapes.add(Shape.BLANK);
+                yield value;
+            }
+            case String text
+                    when WordsForNothing.isNothing(text)
+                            || WordsForNothing.namesAMissingKey(text) ->
+                    Status.ABSENT;
+            case String text when Status.isTrouble(text) -> Status.UNKNOWN;
+            case String text
+                    when (row == Row.SWAP || f.equals("send"))
+                            && Status.answer(text) == Status.DONE
+                            && !text.matches("\\d+") ->
+                    Status.DONE;
+            // The clients of PHP answer so.
+            case Boolean truth when !truth && !request.isValue(true) ->
+                    row == Row.READ ? Status.ABSENT : Status.REFUSED;
+            case Long code when code == -1 -> {
+                shapes.add(Shape.NEGATIVE);
+                yield value;
+            }
+            case Long code when code >= 400 && Shape.of(code) == Shape.HTTP_CODE -> {
+                shapes.add(Shape.HTTP_CODE);
+                yield rules.convention.equals("http") ? Status.status(code) : value;
+            }
+            case Map<?, ?> unknown when row != Row.ID -> Status.UNCLEAR;
+            case List<?> unknown
+                    when row == Row.NUMBER || (row == Row.READ && !request.holdsLists()) ->
+                    Status.UNCLEAR;
+            default -> value;
+        };
+    }
+
+    private Meaning changed(Request request, @Nullable Object recorded) {
+        Object answer = recorded instanceof String text ? Status.bare(text) : recorded;
+        if (row == Row.OWN) {
+            return new Value(recorded);
+        }
+        boolean echo = answer != null && Objects.equals(recorded, request.argument());
+        boolean isValue =
+                answer != null
+                        && (row == Row.WRITE || row == Row.DELETE || row == Row.CAS)
+                        && (request.isValue(recorded) || request.isValue(answer));
+        if (answer instanceof String text && !isValue && !echo) {
+            Matcher tag = TAG.matcher(text);
+            if (tag.matches()) {
+                return tag.group(1).equals("0") ? Status.ABSENT : new Changed();
+            }
+            Status status = said(Status.answer(text));
+            if (status != Status.UNCLEAR) {
+                return status;
+            }
+        }
+        if (answer != null) {
+            shapes.add(echo ? Shape.ECHO : Shape.NO_ECHO);
+            shapes.add(isValue ? Shape.VALUE : Shape.NO_VALUE);
+        }
+        if (rules.convention.equals("old") && (row == Row.CAS || row == Row.DELETE)) {
+            return found(request, answer == null ? null : recorded);
+        }
+        if (answer == null) {
+            shapes.add(Shape.NULL);
+            return Objects.requireNonNullElse(rules.outcome("", null), Status.DONE);
+        }
+        if (answer instanceof Boolean truth && !(isValue && row == Row.WRITE)) {
+            shapes.add(truth ? Shape.TRUE : Shape.FALSE);
+            return truth(truth);
+        }
+        if (answer instanceof Long number) {
+            shapes.add(Shape.of(number));
+            Meaning meaning = number(request, number, isValue || echo);
+            if (meaning != Status.UNCLEAR) {
+                return meaning;
+            }
+        }
+        if (isValue && !echo && row != Row.WRITE) {
+            boolean replacement =
+                    request.argument() instanceof List<?> pair && pair.indexOf(recorded) == 1;
+            return replacement ? Status.DONE : found(request, recorded);
+        }
+        boolean modelReads =
+                (row == Row.TRANSACTION || row == Row.OWN_CHANGE) && !(answer instanceof String);
+        if (isValue || echo || modelReads) {
+            return row == Row.DELETE ? Status.DONE : new Value(recorded);
+        }
+        boolean id =
+                answer instanceof String text
+                        && ID.matcher(text).matches()
+                        && !request.isValue(text);
+        return (row == Row.WRITE && answer instanceof Number)
+                        || (id && (row == Row.WRITE || row == Row.LOCK))
+                ? said(Status.DONE)
+                : Status.UNCLEAR;
+    }
+
+    /// The answer is what the key held before.
+    private Meaning found(Request request, @Nullable Object value) {
+        if (row == Row.DELETE) {
+            return new Value(value);
+        }
+        return Objects.toString(value).equals(Objects.toString(request.expected()))
+                ? Status.DONE
+                : new Found(value);
+    }
+
+    private Meaning truth(boolean truth) {
+        if (truth) {
+            return new Changed();
+        }
+        return row == Row.DELETE || row == Row.EXISTS ? Status.ABSENT : Status.MISMATCH;
+    }
+
+    /// Unclear also for a number that is a value.
+    private Meaning number(Request request, long number, boolean isValue) {
+        boolean http = Shape.of(number) == Shape.HTTP_CODE;
+        if (rules.convention.equals("errno") || rules.convention.equals("count")) {
+            boolean done = (number == 0) == rules.convention.equals("errno");
+            if (number < 0) {
+                return Status.UNKNOWN;
+            }
+            return done && number == 0 ? Status.DONE : truth(done);
+        }
+        if (rules.convention.equals("http")) {
+            return number == 0 ? Status.UNKNOWN : Status.status(number);
+        }
+        if (row.isConditional() && rules.outcome("", 0L) == Status.DONE) {
+            return Status.UNCLEAR; // Then 1 cannot be taken for success.
+        }
+        return switch (row) {
+            case SUM ->
+                    new Value(rules.convention.equals("old") ? number + request.amount() : number);
+            case WRITE -> number <= 1 || http ? Status.DONE : new Value(number);
+            case LOCK -> {
+                if (number < 0) {
+                    yield Status.UNCLEAR;
+                }
+                yield number == 0 && !rules.convention.equals("new")
+                        ? Status.MISMATCH
+                        : new Value(number);
+            }
+            case CAS, ATTEMPT, DELETE, EXISTS -> {
+                if (number == 0 || number == 1) {
+                    yield truth(number == 1);
+                }
+                if (number < 0 || isValue || (row == Row.EXISTS && !http)) {
+                    yield Status.UNCLEAR;
+                }
+                yield http ? said(Status.status(number)) : Status.DONE;
+            }
+            default -> http && row == Row.TRANSACTION ? Status.status(number) : new Value(number);
+        };
+    }
+}

@@ -1,0 +1,19 @@
+package dev.ordeal.checker.answers;
+
+import org.jspecify.annotations.Nullable;
+
+/// What an answer says about its operation. Many say only a [Status].
+public sealed interface Meaning
+        permits Status, Meaning.Value, Meaning.Changed, Meaning.Found, Meaning.Bare {
+    /// It was done, and the model judges this value.
+    record Value(@Nullable Object value) implements Meaning {}
+
+    /// It was done, and changed something.
+    record Changed() implements Meaning {}
+
+    /// It was refused, because it found this value.
+    record Found(@Nullable Object value) implements Meaning {}
+
+    /// An answer without its wrapping, which the table has yet to look up.
+    record Bare(@Nullable Object answer) implements Meaning {}
+}

@@ -1,0 +1,23 @@
+package dev.ordeal.checker.answers;
+
+import org.jspecify.annotations.Nullable;
+
+/// What clients asked for. Beside the answer, this is all that the table knows.
+public interface Request {
+    @Nullable Object argument();
+
+    /// The value that a conditional write must find.
+    @Nullable Object expected();
+
+    /// By how much it changes a counter.
+    long amount();
+
+    /// Whether a client sent this value to the same key, or the key began with it.
+    boolean isValue(@Nullable Object answer);
+
+    /// Whether such a value is a map.
+    boolean holdsMaps();
+
+    /// Whether such a value is a list, or the model has lists.
+    boolean holdsLists();
+}

@@ -1,0 +1,173 @@
+package dev.ordeal.checker.answers;
+
+import static dev.ordeal.checker.answers.Shape.ABSENT;
+import static dev.ordeal.checker.answers.Shape.BLANK;
+import static dev.ordeal.checker.answers.Shape.DONE;
+import static dev.ordeal.checker.answers.Shape.ECHO;
+import static dev.ordeal.checker.answers.Shape.FALSE;
+import static dev.ordeal.checker.answers.Shape.HTTP_CODE;
+import static dev.ordeal.checker.answers.Shape.MISSING;
+import static dev.ordeal.checker.answers.Shape.NEGATIVE;
+import static dev.ordeal.checker.answers.Shape.NOT_OK;
+import static dev.ordeal.checker.answers.Shape.NO_ECHO;
+import static dev.ordeal.checker.answers.Shape.NO_VALUE;
+import static dev.ordeal.checker.answers.Shape.NULL;
+import static dev.ordeal.checker.answers.Shape.ONE;
+import static dev.ordeal.checker.answers.Shape.OTHER_NUMBER;
+import static dev.ordeal.checker.answers.Shape.REFUSED;
+import static dev.ordeal.checker.answers.Shape.STATUS_ZERO;
+import static dev.ordeal.checker.answers.Shape.TRUE;
+import static dev.ordeal.checker.answers.Shape.VALUE;
+import static dev.ordeal.checker.answers.Shape.ZERO;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Another usual meaning of an operation's answers. It never decides a history: it can only make a verdict undecided.
+///
+/// @param rule as the user would say it, without the operation: `=0:done`
+public record SecondReading(String f, String rule, Weight weight) {
+    /// Which verdicts a reading puts in doubt.
+    public enum Weight {
+        /// A violation, if the reading explains it and a later read agrees. Without that read it would excuse too much.
+        WEAK,
+        /// A violation, if the reading explains it.
+        USUAL,
+        /// Also a valid history, if it is violated under the reading. The table learns nothing from these answers.
+        STRONG
+    }
+
+    /// Whether the user could not say both.
+    public boolean excludes(SecondReading other) {
+        return f.equals(other.f)
+                && Stream.of(rule, other.rule)
+                        .allMatch(each -> UserRules.CONVENTIONS.contains(each.substring(1)));
+    }
+
+    /// Those for the answers that these tables have read.
+    public static List<SecondReading> of(Collection<AnswerTable> tables) {
+        List<SecondReading> readings = new ArrayList<>();
+        boolean zeroReleases =
+                tables.stream()
+                        .anyMatch(table ->
+                                table.row == Row.ATTEMPT
+                                        && new Choice(table, readings).onlyZeros());
+        for (AnswerTable table : tables) {
+            if (table.rules.convention.isEmpty()) {
+                new Choice(table, readings).addAll(zeroReleases);
+            }
+        }
+        return readings.stream().distinct().toList();
+    }
+
+    private record Choice(AnswerTable table, List<SecondReading> readings) {
+        void addAll(boolean zeroReleases) {
+            boolean statuses = some(HTTP_CODE) && !some(ONE, OTHER_NUMBER, NEGATIVE);
+            boolean codes = some(ZERO) && !some(ONE, TRUE, DONE, HTTP_CODE);
+            String errno = onlyZeros() ? "=0:done" : "=errno";
+            usual("=http", some(STATUS_ZERO));
+            usual(".ok=status", some(NOT_OK) && table.row != Row.WRITE);
+            if (table.row.isConditional()) {
+                boolean nulls =
+                        some(NULL, MISSING)
+                                && !some(FALSE, ZERO, REFUSED)
+                                && table.rules.outcome("", null) == null;
+                boolean tokens = table.row == Row.LOCK && some(ONE, OTHER_NUMBER) && some(NULL);
+                add(
+                        tokens ? Weight.USUAL : Weight.STRONG,
+                        "=null:refused",
+                        nulls && (tokens || some(TRUE, DONE)));
+            }
+            switch (table.row) {
+                case READ -> {
+                    usual("=http", statuses);
+                    usual("=blank:absent", some(BLANK));
+                    usual("=-1:absent", some(NEGATIVE));
+                }
+                case WRITE -> {
+                    Weight weight =
+                            some(TRUE, DONE, MISSING, NULL, ECHO) ? Weight.USUAL : Weight.STRONG;
+                    add(weight, "=false:done", some(FALSE));
+                    add(weight, ".ok=ignored", some(NOT_OK) && !some(DONE));
+                    usual("=http", statuses);
+                    usual(some(ZERO) ? "=errno" : "=count", some(NEGATIVE));
+                }
+                case DELETE -> {
+                    boolean values = some(VALUE) && !some(NO_VALUE);
+                    add(
+                            some(NULL) ? Weight.STRONG : Weight.USUAL,
+                            "=old",
+                            values
+                                    && (some(NULL)
+                                            || (some(ZERO, ONE) && some(ZERO, OTHER_NUMBER))));
+                    add(Weight.STRONG, "=found", some(ABSENT) && some(DONE, MISSING, NULL));
+                    usual("=true:done", some(TRUE) && !some(FALSE, ABSENT));
+                    usual("=0:done", codes);
+                    usual("=ignored", some(OTHER_NUMBER) && some(NO_VALUE));
+                }
+                case SUM -> {
+                    usual("=old", some(NO_ECHO));
+                    add(
+                            Weight.STRONG,
+                            "=new",
+                            table.f.equals("add") && some(ECHO) && some(NO_ECHO));
+                    add(
+                            Weight.WEAK,
+                            "=ignored",
+                            onlyZeros()
+                                    || (some(ONE, OTHER_NUMBER, NEGATIVE, HTTP_CODE)
+                                            && !some(NO_ECHO)));
+                    add(Weight.WEAK, "=count", some(ONE) && !some(OTHER_NUMBER, HTTP_CODE));
+                    add(Weight.WEAK, "=http", statuses);
+                }
+                case CAS -> {
+                    boolean bare = !some(TRUE, FALSE, DONE, REFUSED);
+                    add(
+                            some(ZERO) ? Weight.USUAL : Weight.WEAK,
+                            errno,
+                            bare && some(ZERO, ONE, OTHER_NUMBER) && !some(NULL));
+                    add(Weight.WEAK, "=null:refused", bare && some(NULL) && !some(ZERO, ECHO));
+                    usual(
+                            "=old",
+                            !some(DONE, REFUSED)
+                                    && some(VALUE, OTHER_NUMBER)
+                                    && (table.f.equals("cas") || some(NULL)));
+                    usual("=count", some(OTHER_NUMBER) && some(VALUE, HTTP_CODE) && some(NO_VALUE));
+                    usual("=http", statuses && some(ZERO));
+                }
+                case LOCK -> {
+                    boolean strong = some(ZERO) && (zeroReleases || onlyZeros());
+                    add(strong ? Weight.STRONG : Weight.USUAL, errno, codes || strong);
+                    usual("=count", some(ONE) && !some(OTHER_NUMBER, HTTP_CODE));
+                    usual("=new", some(ZERO));
+                    usual("=http", statuses);
+                }
+                case ATTEMPT -> {
+                    add(Weight.STRONG, errno, codes);
+                    usual("=ignored", some(ZERO, ONE) && some(OTHER_NUMBER));
+                }
+                default -> {}
+            }
+        }
+
+        boolean onlyZeros() {
+            return some(ZERO) && !some(ONE, OTHER_NUMBER, NEGATIVE, HTTP_CODE, TRUE, DONE);
+        }
+
+        private boolean some(Shape... shapes) {
+            return Stream.of(shapes).anyMatch(table.shapes::contains);
+        }
+
+        private void usual(String rule, boolean fits) {
+            add(Weight.USUAL, rule, fits);
+        }
+
+        private void add(Weight weight, String rule, boolean fits) {
+            if (fits) {
+                readings.add(new SecondReading(table.f, rule, weight));
+            }
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package dev.ordeal.checker.answers;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// What the user says about the answers of one operation, with `--answers`.
+public final class UserRules {
+    private static final Pattern RULE =
+            Pattern.compile("([^.=]+)(?:\\.([^=]+))?=(?:(.*):)?\\s*(\\w+)");
+    static final List<String> CONVENTIONS =
+            List.of("default", "ignored", "value", "new", "old", "count", "errno", "http", "found");
+    private static final List<String> ROLES =
+            List.of("value", "found", "done", "refused", "status", "ignored");
+    private static final Map<String, Status> OUTCOMES =
+            new TreeMap<>(
+                    Map.of(
+                            "done",
+                            Status.DONE,
+                            "refused",
+                            Status.MISMATCH,
+                            "failed",
+                            Status.REFUSED,
+                            "absent",
+                            Status.ABSENT,
+                            "unknown",
+                            Status.UNKNOWN));
+
+    private static final String SOME_FIELD = "FIELD";
+
+    /// How all bare answers are read; empty if the user does not say.
+    String convention = "";
+
+    /// What each field is, by its path.
+    final Map<String, String> roles = new LinkedHashMap<>();
+
+    /// What single answers mean, by the path of their field, which may be empty, and by their [#spelling].
+    final Map<String, Map<String, Status>> outcomes = new LinkedHashMap<>();
+
+    /// The fields with which these paths begin.
+    final Set<String> fields = new HashSet<>();
+
+    /// Reads rules such as `cas=0:done`, and returns them by operation.
+    ///
+    /// @param names gives an operation its name in the model
+    /// @throws IllegalArgumentException if one is no rule
+    public static Map<String, UserRules> of(List<String> rules, UnaryOperator<String> names) {
+        Map<String, UserRules> byOperation = new LinkedHashMap<>();
+        for (String rule : rules) {
+            Matcher parts = RULE.matcher(rule.strip());
+            if (!parts.matches()) {
+                throw new IllegalArgumentException(
+                        "--answers "
+                                + rule
+                                + " is no rule such as put=ignored, cas=0:done or get.ok=found");
+            }
+            byOperation
+                    .computeIfAbsent(names.apply(parts.group(1).strip()), f -> new UserRules())
+                    .add(parts);
+        }
+        return byOperation;
+    }
+
+    private void add(Matcher rule) {
+        String path = rule.group(2) == null ? "" : Fields.plainName(rule.group(2).strip());
+        if (rule.group(3) != null) {
+            outcomes.computeIfAbsent(path, first -> new HashMap<>())
+                    .put(
+                            spelling(rule.group(3).strip()),
+                            OUTCOMES.get(lastWord(rule, OUTCOMES.keySet())));
+        } else if (path.isEmpty()) {
+            convention = lastWord(rule, CONVENTIONS);
+        } else {
+            roles.put(path, lastWord(rule, ROLES));
+        }
+        if (!path.isEmpty()) {
+            fields.add(path.split("\\.", 2)[0]);
+        }
+    }
+
+    private static String lastWord(Matcher rule, Collection<String> choices) {
+        if (!choices.contains(rule.group(4))) {
+            throw new IllegalArgumentException(
+                    "--answers %s must end with one of %s"
+                            .formatted(rule.group(), String.join(", ", choices)));
+        }
+        return rule.group(4);
+    }
+
+    /// Whether a rule is about this field.
+    public boolean names(String field) {
+        return fields.contains(field);
+    }
+
+    @Nullable Status outcome(String path, @Nullable Object answer) {
+        Map<String, Status> named = outcomes.get(path);
+        return named == null || !Wrapping.isScalar(answer) ? null : named.get(spelling(answer));
+    }
+
+    /// An answer as a rule names it, so that no shell needs quotes.
+    static String spelling(@Nullable Object answer) {
+        String text = String.valueOf(answer);
+        if (text.isEmpty()) {
+            return "blank";
+        }
+        String word = Status.plain(text);
+        return word.isEmpty() || text.matches("-?[\\d.]+") ? text : word;
+    }
+
+    /// The parts of an answer by their paths: `kvs.0.value`.
+    static Map<String, @Nullable Object> parts(@Nullable Object answer) {
+        Map<String, @Nullable Object> inner = new LinkedHashMap<>();
+        if (answer instanceof Map<?, ?> map) {
+            map.forEach((name, part) -> inner.put(Fields.plainName("" + name), part));
+        } else if (answer instanceof List<?> list) {
+            list.forEach(part -> inner.put("" + inner.size(), part));
+        }
+        Map<String, @Nullable Object> parts = new LinkedHashMap<>(inner);
+        inner.forEach((name, part) ->
+                parts(part).forEach((path, leaf) -> parts.put(name + "." + path, leaf)));
+        return parts;
+    }
+
+    /// Whether advice leaves the choice of a field to the user.
+    public static boolean isVague(String advice) {
+        return advice.contains(SOME_FIELD);
+    }
+
+    /// The rules that could explain an answer that the table does not have.
+    static String advice(String f, Row row, Request request, @Nullable Object answer) {
+        String whole =
+                "--answers "
+                        + f
+                        + (row.shows()
+                                ? "=value if it is the value"
+                                : "=ignored if every answer means that it was done");
+        if (Wrapping.isScalar(answer)) {
+            return advice(f, answer) + ", or " + whole;
+        }
+        Map<String, @Nullable Object> parts = parts(answer);
+        if (!row.shows() && parts.get("rows") instanceof List) {
+            return "--answers %s.rows.0=done if a row means done, or %s".formatted(f, whole);
+        }
+        for (Map.Entry<String, @Nullable Object> field : parts.entrySet()) {
+            if (Wrapping.isScalar(field.getValue())
+                    && Fields.status(field.getKey(), field.getValue()) == Status.UNCLEAR) {
+                return advice(f + "." + field.getKey(), field.getValue());
+            }
+        }
+        parts.keySet().removeIf(name -> Fields.isStatus(name, true));
+        parts.values()
+                .removeIf(part ->
+                        row == Row.ELEMENTS ? !(part instanceof List) : !Wrapping.isScalar(part));
+        String path =
+                parts.keySet().stream()
+                        .filter(name ->
+                                row.shows()
+                                        ? request.isValue(parts.get(name))
+                                        : parts.get(name) instanceof Boolean)
+                        .findFirst()
+                        .orElse(parts.size() == 1 ? parts.keySet().iterator().next() : SOME_FIELD);
+        Object part = parts.get(path);
+        String role =
+                part instanceof Boolean && !row.shows()
+                        ? "done if true means done (or =refused, =ignored)"
+                        : "value if that field has the answer";
+        return "--answers %s.%s=%s, or %s".formatted(f, path, role, whole);
+    }
+
+    private static String advice(String subject, @Nullable Object answer) {
+        return "--answers %s=%s:done (or :refused, :failed, :absent, :unknown)"
+                .formatted(subject, spelling(answer));
+    }
+}

@@ -1,0 +1,59 @@
+package dev.ordeal.checker.history;
+
+import dev.ordeal.checker.answers.SecondReading;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// What the reading of a history's answers left open, and the way to read them again.
+public final class Doubts {
+    static final Doubts NONE = new Doubts(Map.of(), List.of(), null);
+
+    /// By operation: a sentence about its first answer that neither the table nor the user explains.
+    private final Map<String, String> unclear;
+
+    private final List<SecondReading> readings;
+
+    /// Reads the recorded answers with changed settings; null if they were not kept.
+    final @Nullable Function<UnaryOperator<Import>, History> again;
+
+    Doubts(
+            Map<String, String> unclear,
+            List<SecondReading> readings,
+            @Nullable Function<UnaryOperator<Import>, History> again) {
+        this.unclear = unclear;
+        this.readings = readings;
+        this.again = again;
+    }
+
+    /// Sentences about answers of an unknown meaning, each with its line and the option to add. Their outcomes are unknown.
+    public List<String> unclear() {
+        return List.copyOf(unclear.values());
+    }
+
+    public List<SecondReading> readings() {
+        return readings;
+    }
+
+    /// The history under some of these readings.
+    public History under(List<SecondReading> chosen) {
+        String[] rules = chosen.stream().map(one -> one.f() + one.rule()).toArray(String[]::new);
+        return Objects.requireNonNull(again).apply(how -> how.withAnswers(rules));
+    }
+
+    /// The doubts about a history that this change makes.
+    Doubts after(UnaryOperator<History> change) {
+        return again == null ? this : new Doubts(unclear, readings, again.andThen(change));
+    }
+
+    Doubts without(Collection<String> operations) {
+        Map<String, String> kept = new LinkedHashMap<>(unclear);
+        kept.keySet().removeAll(operations);
+        return new Doubts(kept, readings, again);
+    }
+}

@@ -1,0 +1,125 @@
+package dev.ordeal.formats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checker.Expectations;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.KnownOperations;
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.Start;
+import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Import;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// One operation of a test, to be written in each format. The last three parts are JSON.
+record Recorded(
+        int start,
+        String client,
+        String f,
+        String key,
+        @Nullable String argument,
+        @Nullable String answer,
+        @Nullable String error) {
+    private static final Pattern OPERATION =
+            Pattern.compile("(\\w+) (\\w+)(?:@(\\w+))?(?: ([^>!]+?))?(?: > (.*)| ! (.*))?");
+
+    /// Reads `a put 1 > 0`, which is about the key x, or `a put@y 1 ! 'timeout'`.
+    static Recorded of(int place, String text) {
+        Matcher parts = OPERATION.matcher(text.replace('\'', '"'));
+        assertThat(parts.matches()).as(text).isTrue();
+        return new Recorded(
+                10_000 * place,
+                parts.group(1),
+                parts.group(2),
+                Objects.requireNonNullElse(parts.group(3), "x"),
+                parts.group(4),
+                parts.group(5),
+                parts.group(6));
+    }
+
+    /// Operations, one after the other, as event lines, as operation lines and as a table.
+    static List<String> files(List<String> operations) {
+        List<Recorded> calls =
+                IntStream.range(0, operations.size())
+                        .mapToObj(i -> of(i + 1, operations.get(i)))
+                        .toList();
+        return List.of(
+                calls.stream().map(Recorded::asEvents).collect(Collectors.joining()),
+                calls.stream().map(Recorded::asLine).collect(Collectors.joining()),
+                calls.stream()
+                        .map(Recorded::asRow)
+                        .collect(
+                                Collectors.joining(
+                                        "", "client,op,key,call,ret,value,result,error\n", "")));
+    }
+
+    static History read(Path directory, String text, String check, String... answers)
+            throws IOException {
+        Path file = Files.writeString(directory.resolve("history"), text);
+        String model = check.replaceAll(" from .*", "").replaceAll(".* ", "");
+        Import how = Import.USUAL.withModel(model).withVocabulary(KnownOperations.of(check));
+        return Histories.read(file, Histories.sniff(file), how.withAnswers(answers));
+    }
+
+    static Finding judge(History history, String check) {
+        Start start = Start.of(check, history);
+        RunRecord run =
+                new RunRecord(
+                        start.history(), List.of(), List.of(start.check()), Expectations.none());
+        return new Judge().check(start.check(), run, Bounds.defaults());
+    }
+
+    String asEvents() {
+        String event =
+                "{\"time\":%s,\"process\":\"%s\",\"type\":\"%s\",\"f\":\"%s\",\"key\":\"%s\"%s}%n";
+        String returned =
+                error == null
+                        ? field("value", answer == null ? argument : answer)
+                        : field("error", error);
+        return event.formatted(start, client, "invoke", f, key, field("value", argument))
+                + event.formatted(
+                        start + 5_000, client, error == null ? "ok" : "fail", f, key, returned);
+    }
+
+    String asLine() {
+        String rest = field("value", argument) + field("result", answer) + field("error", error);
+        return "{\"client\":\"%s\",\"op\":\"%s\",\"key\":\"%s\",\"call\":%s,\"ret\":%s%s}%n"
+                .formatted(client, f, key, start, start + 5_000, rest);
+    }
+
+    String asRow() {
+        return "%s,%s,%s,%s,%s,%s,%s,%s%n"
+                .formatted(
+                        client,
+                        f,
+                        key,
+                        start,
+                        start + 5_000,
+                        cell(argument),
+                        cell(answer),
+                        cell(error));
+    }
+
+    private static String field(String name, @Nullable String json) {
+        return json == null ? "" : ",\"" + name + "\":" + json;
+    }
+
+    private static String cell(@Nullable String json) {
+        if (json == null) {
+            return "";
+        }
+        return json.startsWith("\"") ? json : '"' + json.replace("\"", "\"\"") + '"';
+    }
+}
