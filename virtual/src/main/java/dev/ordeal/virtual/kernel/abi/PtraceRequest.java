@@ -2,7 +2,9 @@ package dev.ordeal.virtual.kernel.abi;
 
 /// Requests and options of ptrace(2).
 public final class PtraceRequest {
+    public static final int PTRACE_PEEKTEXT = 1;
     public static final int PTRACE_PEEKUSER = 3;
+    public static final int PTRACE_POKETEXT = 4;
     public static final int PTRACE_POKEUSER = 6;
     public static final int PTRACE_SINGLESTEP = 9;
     public static final int PTRACE_GETREGS = 12;

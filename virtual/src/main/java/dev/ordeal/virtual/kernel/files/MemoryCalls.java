@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel.files;
 
 import static dev.ordeal.virtual.kernel.abi.Mman.MAP_ANONYMOUS;
 import static dev.ordeal.virtual.kernel.abi.Mman.MAP_SHARED;
+import static dev.ordeal.virtual.kernel.abi.Mman.PROT_EXEC;
 import static dev.ordeal.virtual.kernel.abi.Mman.PROT_WRITE;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
@@ -9,7 +10,6 @@ import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.fd.OpenFile;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
 import dev.ordeal.virtual.kernel.host.SharedMemory;
-import dev.ordeal.virtual.kernel.patch.Preparation;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Program;
@@ -35,7 +35,9 @@ public final class MemoryCalls {
                 program.disk.beforeMmap(file.disk(), offset, offset + wholePages(length));
             }
         }
-        thread.afterwards(() -> Preparation.stopCounters(thread.process.addressSpace));
+        if ((prot & PROT_EXEC) != 0) {
+            thread.patchCodeAfterAnswer();
+        }
         return BY_KERNEL;
     }
 

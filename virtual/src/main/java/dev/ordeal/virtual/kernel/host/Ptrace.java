@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel.host;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.ESRCH;
 import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_DETACH;
 import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_GETEVENTMSG;
 import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_INTERRUPT;
@@ -7,12 +8,16 @@ import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_O_TRACECLONE;
 import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_O_TRACEEXEC;
 import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_O_TRACEFORK;
 import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_O_TRACEVFORK;
+import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_PEEKTEXT;
+import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_POKETEXT;
 import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_SEIZE;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGTRAP;
 import static dev.ordeal.virtual.kernel.abi.Wait.WNOHANG;
 import static dev.ordeal.virtual.kernel.abi.Wait.__WALL;
 
+import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
+import java.util.Arrays;
 
 /// Holds a thread for a moment where no system call does: a new thread until its maker has gone on, and a new program until it has been
 /// prepared. Only the supervisor's thread that took hold of a thread can let it go, so each hold ends within one step.
@@ -24,6 +29,8 @@ public final class Ptrace {
     private static final int STOPPED = 0x7f;
 
     private static final Scratch WORD = new Scratch(8);
+
+    private static final Scratch PEEKED = new Scratch(8);
 
     private Ptrace() {}
 
@@ -87,5 +94,25 @@ public final class Ptrace {
     /// Stops a thread as soon as it can be.
     public static void interrupt(int thread) {
         long unused = Linux.call(SystemCall.PTRACE, PTRACE_INTERRUPT, thread, 0, 0);
+    }
+
+    /// Writes anywhere in the memory of a stopped thread, also over code.
+    public static void poke(int thread, long address, byte[] bytes) {
+        for (long word = address & -Long.BYTES; word < address + bytes.length; word += Long.BYTES) {
+            int from = (int) Math.max(0, word - address);
+            int to = (int) Math.min(bytes.length, word + Long.BYTES - address);
+            if (to - from < Long.BYTES) {
+                long unused =
+                        Linux.call(
+                                SystemCall.PTRACE, PTRACE_PEEKTEXT, thread, word, PEEKED.address);
+            }
+            PEEKED.put((int) (address + from - word), Arrays.copyOfRange(bytes, from, to));
+            long result =
+                    Linux.call(SystemCall.PTRACE, PTRACE_POKETEXT, thread, word, PEEKED.getLong(0));
+            if (result < 0 && !ESRCH.is(result)) {
+                throw new HostException(
+                        "change the code of a program", "ptrace", Errno.ofRaw(result));
+            }
+        }
     }
 }

@@ -18,9 +18,9 @@ record Code(List<Rdtsc> readings, List<Integer> masks, List<Detours.Place> calls
 
     private static final Map<String, Code> KNOWN = new HashMap<>();
 
-    static Code of(AddressSpace space, MemoryMap.Region region) {
+    static Code of(Tracee tracee, MemoryMap.Region region) {
         return KNOWN.computeIfAbsent(
-                region.content(space.hostPid), each -> of(space.memory.bytes(region)));
+                region.content(tracee.hostPid()), each -> of(tracee.memory().bytes(region)));
     }
 
     static Code of(byte[] bytes) {

@@ -48,28 +48,28 @@ public final class Detours {
     /// @param call where the instruction of the call is, from the beginning of the code
     record Place(int call, int movedBytes) {}
 
-    private final AddressSpace space;
+    private final Tracee tracee;
     private final long code;
     private final long unused;
     private final List<Place> places;
 
-    private Detours(AddressSpace space, long code, long unused, List<Place> places) {
-        this.space = space;
+    private Detours(Tracee tracee, long code, long unused, List<Place> places) {
+        this.tracee = tracee;
         this.code = code;
         this.unused = unused;
         this.places = places;
     }
 
     /// For a program that has been loaded, and that the `Ptrace` holds; null if it gets none.
-    public static @Nullable Detours of(AddressSpace space, Map<Integer, Long> auxv) {
+    public static @Nullable Detours of(Tracee tracee, Map<Integer, Long> auxv) {
         long entry = auxv.getOrDefault(AT_ENTRY, 0L);
-        for (MemoryMap.Region region : MemoryMap.of(space.hostPid)) {
+        for (MemoryMap.Region region : MemoryMap.of(tracee.hostPid())) {
             if (region.isCode() && region.overlaps(entry, entry + 1)) {
-                List<Place> places = Code.of(space, region).calls();
-                int room = places.isEmpty() ? 0 : room(space.memory, auxv);
+                List<Place> places = Code.of(tracee, region).calls();
+                int room = places.isEmpty() ? 0 : room(tracee.memory(), auxv);
                 return places.isEmpty() || room < places.size() * DETOUR_BYTES
                         ? null
-                        : new Detours(space, region.from(), region.to() - room, places);
+                        : new Detours(tracee, region.from(), region.to() - room, places);
             }
         }
         return null;
@@ -115,14 +115,14 @@ public final class Detours {
             long moved = call - each.movedBytes;
             byte[] bytes = new byte[DETOUR_BYTES];
             ByteBuffer detour = filling(bytes);
-            detour.put(space.memory.bytes(moved, each.movedBytes));
+            detour.put(tracee.memory().bytes(moved, each.movedBytes));
             detour.put(HexFormat.of().parseHex("488d0d")); // lea rcx, [rip + …]
             detour.putInt((int) (call - (at + detour.position() + Integer.BYTES)));
             detour.put(HexFormat.of().parseHex("49bb"))
                     .putLong(shared + SharedMemory.BATCH_ENTRY); // mov r11, …
             detour.put(HexFormat.of().parseHex("41ffe3")); // jmp r11
-            space.write(at, bytes);
-            space.jump(moved, at);
+            tracee.write(at, bytes);
+            tracee.jump(moved, at);
             at += DETOUR_BYTES;
         }
     }

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /// What is changed in the memory of a program before its first instruction, so that nothing reaches it but by system calls: the random
@@ -17,22 +18,20 @@ public final class Preparation {
 
     private Preparation() {}
 
-    /// Prepares a program that has been loaded, and has not begun.
-    public static void prepare(
-            AddressSpace space, Map<Integer, Long> auxv, SplittableRandom random) {
-        space.scanned.clear();
+    /// Replaces the random bytes of a program that has been loaded, and has not begun.
+    public static void seed(Tracee tracee, Map<Integer, Long> auxv, SplittableRandom random) {
+
         Long randomBytes = auxv.get(AT_RANDOM);
         if (randomBytes != null) {
             byte[] bytes = new byte[16];
             random.nextBytes(bytes);
-            space.write(randomBytes, bytes);
+            tracee.write(randomBytes, bytes);
         }
-        stopCounters(space);
     }
 
     /// What the kernel tells a new program, by the numbers of `getauxval`.
-    public static Map<Integer, Long> auxv(AddressSpace space) {
-        int file = Linux.open("/proc/" + space.hostPid + "/auxv", O_RDONLY);
+    public static Map<Integer, Long> auxv(Tracee tracee) {
+        int file = Linux.open("/proc/" + tracee.hostPid() + "/auxv", O_RDONLY);
         ByteBuffer all = ByteBuffer.wrap(Linux.read(file, -1, 1024)).order(ByteOrder.LITTLE_ENDIAN);
         Linux.close(file);
         Map<Integer, Long> auxv = new HashMap<>();
@@ -43,15 +42,17 @@ public final class Preparation {
     }
 
     /// Makes the counter stand at 0 in all code that is not yet known. Runtimes seed generators with it, and choose what to compile.
-    public static void stopCounters(AddressSpace space) {
-        for (MemoryMap.Region region : MemoryMap.of(space.hostPid)) {
+    ///
+    /// @param scanned the beginnings of the regions that are known; the others are added
+    public static void stopCounters(Tracee tracee, Set<Long> scanned) {
+        for (MemoryMap.Region region : MemoryMap.of(tracee.hostPid())) {
             if (region.isCode()
                     && !region.isShared()
                     && region.name().startsWith("/")
-                    && space.scanned.add(region.from())) {
-                Code code = Code.of(space, region);
-                code.readings().forEach(each -> each.stop(space, region.from()));
-                code.masks().forEach(at -> space.write(region.from() + at, (byte) 0));
+                    && scanned.add(region.from())) {
+                Code code = Code.of(tracee, region);
+                code.readings().forEach(each -> each.stop(tracee, region.from()));
+                code.masks().forEach(at -> tracee.write(region.from() + at, (byte) 0));
             }
         }
     }

@@ -34,12 +34,12 @@ record Rdtsc(int at, int size, int upper) {
     }
 
     /// `xor eax, eax` in place of the reading, and `xor edx, edx` in place of the shift.
-    void stop(AddressSpace space, long base) {
+    void stop(Tracee tracee, long base) {
         byte[] lower = {0x31, (byte) 0xc0, (byte) 0x90};
-        space.write(base + at, Arrays.copyOf(lower, size));
+        tracee.write(base + at, Arrays.copyOf(lower, size));
         if (upper > 0) {
             byte[] cleared = {0x31, (byte) 0xd2, (byte) 0x90, (byte) 0x90};
-            space.write(base + upper, cleared);
+            tracee.write(base + upper, cleared);
         }
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// are in `clock.S`, and read the `SharedClock`.
 ///
 /// @param code where they are in the program
-public record Vdso(AddressSpace space, long code) {
+public record Vdso(Tracee tracee, long code) {
     /// What a program maps of the [SharedMemory].
     ///
     /// @param rights as `mmap` takes them
@@ -48,41 +48,41 @@ public record Vdso(AddressSpace space, long code) {
     };
 
     /// For a program that has been loaded, and that the `Ptrace` holds; null if this Linux has no such functions.
-    public static @Nullable Vdso install(AddressSpace space, Map<Integer, Long> auxv) {
+    public static @Nullable Vdso install(Tracee tracee, Map<Integer, Long> auxv) {
         Long base = auxv.get(AT_SYSINFO_EHDR);
         if (base == null) {
             return null;
         }
         MemoryMap.Region region =
-                MemoryMap.of(space.hostPid).stream()
+                MemoryMap.of(tracee.hostPid()).stream()
                         .filter(each -> each.from() == base)
                         .findFirst()
                         .orElseThrow();
-        ByteBuffer image = space.memory.structure(base, (int) (region.to() - base));
+        ByteBuffer image = tracee.memory().structure(base, (int) (region.to() - base));
         // There is nothing at the end, or the table of sections, which no program needs.
-        Vdso ours = new Vdso(space, region.to() - CODE.length);
-        space.write(ours.code, CODE);
+        Vdso ours = new Vdso(tracee, region.to() - CODE.length);
+        tracee.write(ours.code, CODE);
         functions(image).forEach((name, at) -> ours.replace(name, base + at));
         return ours;
     }
 
     private void replace(String name, long at) {
         switch (name) {
-            case "__vdso_clock_gettime" -> space.jump(at, code + GET_TIME);
-            case "__vdso_gettimeofday" -> space.jump(at, code + GET_TIME_OF_DAY);
-            case "__vdso_time" -> space.jump(at, code + TIME);
-            case "__vdso_getrandom" -> space.write(at, RETURN_ENOSYS);
-            case "__vdso_getcpu" -> call(space, at, SystemCall.GETCPU.number);
-            case "__vdso_clock_getres" -> call(space, at, SystemCall.CLOCK_GETRES.number);
+            case "__vdso_clock_gettime" -> tracee.jump(at, code + GET_TIME);
+            case "__vdso_gettimeofday" -> tracee.jump(at, code + GET_TIME_OF_DAY);
+            case "__vdso_time" -> tracee.jump(at, code + TIME);
+            case "__vdso_getrandom" -> tracee.write(at, RETURN_ENOSYS);
+            case "__vdso_getcpu" -> call(tracee, at, SystemCall.GETCPU.number);
+            case "__vdso_clock_getres" -> call(tracee, at, SystemCall.CLOCK_GETRES.number);
             default -> {}
         }
     }
 
     /// Lets the program map the shared memory before its first instruction. Its first call is `mmap` then, and its second one `close`.
     public void divertBeginning(int fd, Part part) {
-        long begins = Registers.get(space.hostPid, Registers.NEXT_INSTRUCTION);
+        long begins = Registers.get(tracee.hostPid(), Registers.NEXT_INSTRUCTION);
         write(FIRST_DATA, fd, part.size, part.rights, begins);
-        Registers.set(space.hostPid, Registers.NEXT_INSTRUCTION, code + FIRST);
+        Registers.set(tracee.hostPid(), Registers.NEXT_INSTRUCTION, code + FIRST);
     }
 
     /// Tells the functions where the program has the shared memory
@@ -93,12 +93,12 @@ public record Vdso(AddressSpace space, long code) {
     private void write(int at, long... numbers) {
         byte[] bytes = new byte[Long.BYTES * numbers.length];
         ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().put(numbers);
-        space.write(code + at, bytes);
+        tracee.write(code + at, bytes);
     }
 
     /// `mov eax, NUMBER; syscall; ret`
-    private static void call(AddressSpace space, long at, int number) {
-        space.write(
+    private static void call(Tracee tracee, long at, int number) {
+        tracee.write(
                 at,
                 (byte) 0xb8,
                 (byte) number,

@@ -9,11 +9,12 @@ import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
 import dev.ordeal.virtual.kernel.host.Ptrace;
-import dev.ordeal.virtual.kernel.patch.AddressSpace;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,6 @@ public final class LinuxProcess {
     /// By which its end is awaited.
     public final int pidfd;
 
-    public final AddressSpace addressSpace;
     public final Memory memory;
     public final Map<Integer, LinuxThread> threads = new LinkedHashMap<>();
     int threadsBegun;
@@ -74,6 +74,9 @@ public final class LinuxProcess {
     boolean isDumpable = true;
     public @Nullable IntervalTimer alarm;
 
+    /// The regions of code that `Preparation` has seen.
+    final Set<Long> scanned = new HashSet<>();
+
     /// Covers where it shares memory with files of the disk; null if that has to be looked up.
     public @Nullable List<MemoryMap.Region> sharedFiles;
 
@@ -87,8 +90,7 @@ public final class LinuxProcess {
         this.hostPid = hostPid;
         this.space = space;
         this.fds = fds;
-        addressSpace = new AddressSpace(hostPid);
-        memory = addressSpace.memory;
+        memory = new Memory(hostPid);
         pidfd = Linux.pidfdOpen(hostPid);
         pid = innerNumber(hostPid, hostPid);
     }
@@ -215,7 +217,7 @@ public final class LinuxProcess {
         isDumpable = true;
         batch = null;
         sysmon = new GoSysmon(this);
-        addressSpace.close();
+        scanned.clear();
     }
 
     private void closeAioContexts() {
@@ -240,7 +242,7 @@ public final class LinuxProcess {
         if (parent == null || parent.fds != fds) {
             fds.closeAll();
         }
-        addressSpace.close();
+
         Linux.close(pidfd);
         program.locks.forget(this);
     }

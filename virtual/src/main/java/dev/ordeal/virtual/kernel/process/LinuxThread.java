@@ -10,6 +10,8 @@ import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Ptrace;
 import dev.ordeal.virtual.kernel.host.SeccompNotifier;
+import dev.ordeal.virtual.kernel.patch.Preparation;
+import dev.ordeal.virtual.kernel.patch.Tracee;
 import dev.ordeal.virtual.world.Strand;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -305,6 +307,12 @@ public final class LinuxThread extends Strand {
     void holdAfterAnswer(Runnable task) {
         isHeld = isHeld || Ptrace.seize(hostTid);
         afterwards = task;
+    }
+
+    /// Its call maps code, which is changed before it can run.
+    public void patchCodeAfterAnswer() {
+        holdAfterAnswer(() ->
+                Preparation.stopCounters(new Tracee(process.hostPid, hostTid), process.scanned));
     }
 
     void runAfterwards() {

@@ -18,6 +18,7 @@ import dev.ordeal.virtual.kernel.host.SignalState;
 import dev.ordeal.virtual.kernel.host.Waiting;
 import dev.ordeal.virtual.kernel.patch.Detours;
 import dev.ordeal.virtual.kernel.patch.Preparation;
+import dev.ordeal.virtual.kernel.patch.Tracee;
 import dev.ordeal.virtual.kernel.patch.Vdso;
 import java.util.List;
 import java.util.Map;
@@ -88,23 +89,25 @@ final class ProcessLifecycle {
         process.vforkParent = null;
         resumeVforkParent(parent);
         LinuxThread first = processes.exec(thread);
-        Map<Integer, Long> auxv = Preparation.auxv(process.addressSpace);
-        Vdso functions = Vdso.install(process.addressSpace, auxv);
-        Preparation.prepare(process.addressSpace, auxv, program.random);
+        Tracee tracee = new Tracee(process.hostPid, process.hostPid);
+        Map<Integer, Long> auxv = Preparation.auxv(tracee);
+        Vdso vdso = Vdso.install(tracee, auxv);
+        Preparation.seed(tracee, auxv, program.random);
+        Preparation.stopCounters(tracee, process.scanned);
         LoadedProgram.equip(process, program.equipment);
-        if (functions == null) {
+        if (vdso == null) {
             Ptrace.detach(process.hostPid);
         } else {
-            shareMemory(first, functions, Detours.of(process.addressSpace, auxv));
+            shareMemory(first, vdso, Detours.of(tracee, auxv));
         }
         handover.awaitTurn(first.isOver() ? null : first);
         return false;
     }
 
     /// The two calls by which a program gets the [SharedMemory] are no steps of the run. If it gets none, it asks for everything.
-    private void shareMemory(LinuxThread first, Vdso functions, @Nullable Detours detours) {
+    private void shareMemory(LinuxThread first, Vdso vdso, @Nullable Detours detours) {
         int fd = first.process.freeFd(0);
-        functions.divertBeginning(fd, detours == null ? Vdso.CLOCK : Vdso.ALL);
+        vdso.divertBeginning(fd, detours == null ? Vdso.CLOCK : Vdso.ALL);
         Ptrace.detach(first.hostTid);
         if (!handover.awaitCall(first)) {
             return;
@@ -116,11 +119,13 @@ final class ProcessLifecycle {
         }
         long shared = first.arguments[1];
         if (shared > 0) {
-            functions.leadTo(shared);
-            if (detours != null) {
-                detours.leadTo(shared);
-                first.process.batch = new Batch(first.process);
-            }
+            first.holdAfterAnswer(() -> {
+                vdso.leadTo(shared);
+                if (detours != null) {
+                    detours.leadTo(shared);
+                    first.process.batch = new Batch(first.process);
+                }
+            });
         }
         handover.answer(first, BY_KERNEL);
     }

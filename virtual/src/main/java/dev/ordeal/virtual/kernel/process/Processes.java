@@ -96,7 +96,7 @@ public final class Processes {
                         id,
                         sharesMemory ? parent.space : spaces++,
                         sharesDescriptors ? parent.fds : parent.fds.copy());
-        child.addressSpace.scanned.addAll(parent.addressSpace.scanned);
+        child.scanned.addAll(parent.scanned);
         child.isDumpable = parent.isDumpable;
         child.nofile = parent.nofile;
         parent.lastMaker = maker;
