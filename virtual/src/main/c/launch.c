@@ -1,7 +1,7 @@
 // Starts a program on a simulated machine: in namespaces of its own, with all of the real file system read-only, and with a filter
 // that hands its system calls to a supervisor. It uses no library, so that it is small and runs on any Linux.
 //
-//   launch -s NUMBER -e NUMBER -f FILTER -h NAME -a ADDRESS -p NUMBER -b SOURCE TARGET … -r SOURCE TARGET … -d FOLDER -- PROGRAM ARGUMENTS
+//   launch -s NUMBER -e NUMBER -f FILTER -h NAME -a ADDRESS -p NUMBER -b SOURCE TARGET … -r SOURCE TARGET … -d DIRECTORY -- PROGRAM ARGUMENTS
 //
 //   -s  the process of the supervisor, which starts this one: when it ends, everything here does
 //   -e  the descriptor that becomes the standard output and error
@@ -9,9 +9,9 @@
 //   -h  the name of the machine
 //   -a  its network address, a number of 32 bits in decimal
 //   -p  the process number after which the next ones are given
-//   -b  shows SOURCE at TARGET, and lets the program write there; missing folders of TARGET are made where that is possible
+//   -b  shows SOURCE at TARGET, and lets the program write there; missing directories of TARGET are made where that is possible
 //   -r  the same, but the program can only read there
-//   -d  the folder in which the program starts
+//   -d  the directory in which the program starts
 //
 // When everything is ready, descriptor 3 of the first process is a socket of the machine's network, and 4 is the filter. The first process
 // ends with the program's exit code, or with 128 and the number of the signal. What fails is written to the standard error, and ends it
@@ -20,20 +20,24 @@
 #include <stdint.h>
 
 #include <linux/errno.h>
+#include <linux/fcntl.h>
 #include <linux/filter.h>
 #include <linux/if_addr.h>
 #include <linux/if_link.h>
 #include <linux/mount.h>
 #include <linux/net.h>
 #include <linux/netlink.h>
+#include <linux/personality.h>
+#include <linux/poll.h>
+#include <linux/prctl.h>
 #include <linux/rtnetlink.h>
 #include <linux/sched.h>
 #include <linux/seccomp.h>
 #include <linux/signal.h>
 #include <linux/veth.h>
 #include <linux/wait.h>
+#include <asm/resource.h>
 #include <asm/unistd.h>
-#include <asm/prctl.h>
 
 #ifndef SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV
 #define SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV (1UL << 5)
@@ -81,18 +85,34 @@ static void say_number(long number) {
   say(at);
 }
 
-static void fail(const char *what, long error) {
-  say("cannot ");
-  say(what);
-  say(": error ");
-  say_number(-error);
+#define ERRNO(name) [name] = #name
+static const char *const errno_names[] = {ERRNO(EPERM), ERRNO(ENOENT), ERRNO(E2BIG), ERRNO(ENOEXEC), ERRNO(EACCES), ERRNO(ENOTDIR)};
+
+// HostException.java reads this. The purpose may go on with a path.
+static void fail(const char *purpose, const char *path, const char *call_name, long error) {
+  const char *words[] = {"cannot ", purpose, path, ": ", call_name, " returned "};
+  for (size_t i = 0; i < sizeof words / sizeof *words; i++) say(words[i]);
+  if (-error <= ENOTDIR && errno_names[-error]) {
+    say(errno_names[-error]);
+  } else {
+    say("errno ");
+    say_number(-error);
+  }
   say("\n");
   call(__NR_exit_group, 125);
 }
 
-static long must(long result, const char *what) {
-  if (result < 0) fail(what, result);
+static long checked(const char *purpose, const char *path, const char *call_name, long result) {
+  if (result < 0) fail(purpose, path, call_name, result);
   return result;
+}
+#define must(purpose, name, ...) must_at(purpose, "", name, __VA_ARGS__)
+#define must_at(purpose, path, name, ...) checked(purpose, path, #name, call(__NR_##name, __VA_ARGS__))
+
+static void misuse(const char *what) {
+  say(what);
+  say("\n");
+  call(__NR_exit_group, 125);
 }
 
 static long number(const char *text) {
@@ -101,13 +121,24 @@ static long number(const char *text) {
   return value;
 }
 
-static int put(const char *file, const char *text) {
-  long to = call(__NR_open, file, 1 /* O_WRONLY */, 0);
-  if (to < 0) return 0;
+static long put(const char *file, const char *text) {
+  long to = call(__NR_openat, AT_FDCWD, file, O_WRONLY);
+  if (to < 0) return to;
   long written = call(__NR_write, to, text, length(text));
-  call(__NR_close, to);
-  return written > 0;
+  must("close a file", close, to);
+  return written;
 }
+
+static void must_put(const char *file, const char *text) { checked("write ", file, "write", put(file, text)); }
+
+// Whether a step has worked that a machine can do without: the kernel may be built without its feature, or a container lack the
+// capability. Any other failure ends the launcher.
+static int optional(const char *purpose, const char *path, const char *call_name, long result) {
+  if (result == -ENOENT || result == -EOPNOTSUPP || result == -EPERM || result == -EACCES) return 0;
+  return checked(purpose, path, call_name, result) >= 0;
+}
+
+static int sysctl(const char *file, const char *value) { return optional("write ", file, "write", put(file, value)); }
 
 // "NUMBER NUMBER 1", one line of a map of users.
 static void identity(char *line, long id) {
@@ -125,39 +156,38 @@ static void identity(char *line, long id) {
 
 struct bind { const char *source, *target; int readonly; long tree; };
 
-static void make_folders(char *path) {
+// The mount that follows fails if this has.
+static void make_directories(char *path) {
   for (char *at = path + 1; *at; at++)
     if (*at == '/') {
       *at = 0;
-      call(__NR_mkdir, path, 0755);
+      call(__NR_mkdirat, AT_FDCWD, path, 0755);
       *at = '/';
     }
-  call(__NR_mkdir, path, 0755);
+  call(__NR_mkdirat, AT_FDCWD, path, 0755);
 }
 
 static void mounts(struct bind *binds, int count) {
-  must(call(__NR_mount, 0, "/", 0, 0x4000 | (1 << 18) /* MS_REC | MS_PRIVATE */, 0), "separate the file system");
+  must("separate the file system", mount, 0, "/", 0, MS_REC | MS_PRIVATE, 0);
   for (int i = 0; i < count; i++)
-    binds[i].tree = must(
-        call(__NR_open_tree, -100, binds[i].source, OPEN_TREE_CLONE | 0x8000 /* AT_RECURSIVE */),
-        binds[i].source);
+    binds[i].tree = must_at("show ", binds[i].source, open_tree, AT_FDCWD, binds[i].source, OPEN_TREE_CLONE | AT_RECURSIVE);
   struct mount_attr readonly = {.attr_set = MOUNT_ATTR_RDONLY};
-  must(call(__NR_mount_setattr, -100, "/", 0x8000, &readonly, sizeof readonly), "make the file system read-only");
-  must(call(__NR_mount, "proc", "/proc", "proc", 0xe /* no programs, devices, other users */, 0), "mount /proc");
-  // The terminals there are the user's. A machine without that folder has none to hide.
-  long terminals = call(__NR_mount, "devpts", "/dev/pts", "devpts", 0xa /* no programs, other users */, "ptmxmode=0666");
-  if (terminals != -2) must(terminals, "mount /dev/pts");
+  must("make the file system read-only", mount_setattr, AT_FDCWD, "/", AT_RECURSIVE, &readonly, sizeof readonly);
+  must("mount /proc", mount, "proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, 0);
+  // The terminals there are the user's. A machine without that directory has none to hide.
+  long terminals = call(__NR_mount, "devpts", "/dev/pts", "devpts", MS_NOSUID | MS_NOEXEC, "ptmxmode=0666");
+  if (terminals != -ENOENT) checked("mount /dev/pts", "", "mount", terminals);
   for (int i = 0; i < count; i++) {
     struct bind *each = &binds[i];
-    long moved = call(__NR_move_mount, each->tree, "", -100, each->target, MOVE_MOUNT_F_EMPTY_PATH);
+    long moved = call(__NR_move_mount, each->tree, "", AT_FDCWD, each->target, MOVE_MOUNT_F_EMPTY_PATH);
     if (moved < 0) {
-      make_folders((char *)each->target);
-      moved = call(__NR_move_mount, each->tree, "", -100, each->target, MOVE_MOUNT_F_EMPTY_PATH);
+      make_directories((char *)each->target);
+      moved = call(__NR_move_mount, each->tree, "", AT_FDCWD, each->target, MOVE_MOUNT_F_EMPTY_PATH);
     }
-    must(moved, each->target);
+    checked("mount ", each->target, "move_mount", moved);
     if (each->readonly)
-      must(call(__NR_mount_setattr, -100, each->target, 0x8000, &readonly, sizeof readonly), each->target);
-    call(__NR_close, each->tree);
+      must_at("protect ", each->target, mount_setattr, AT_FDCWD, each->target, AT_RECURSIVE, &readonly, sizeof readonly);
+    must("close a mount", close, each->tree);
   }
 }
 
@@ -186,11 +216,18 @@ static void begin(struct request *to, int type, int flags) {
   to->head.nlmsg_flags = (unsigned short)(NLM_F_REQUEST | NLM_F_ACK | flags);
 }
 
+static void exchange(long socket, struct request *question, struct request *answer) {
+  must("set up the network", sendto, socket, question, question->head.nlmsg_len);
+  must("set up the network", recvfrom, socket, answer, sizeof *answer);
+}
+
+// Programs run without these interfaces, too: only those that list them find fewer.
 static int ask(long socket, struct request *what) {
-  char answer[1024];
-  call(__NR_sendto, socket, what, what->head.nlmsg_len, 0, 0, 0);
-  if (call(__NR_recvfrom, socket, answer, sizeof answer, 0, 0, 0) < (long)NLMSG_LENGTH(sizeof(int))) return -1;
-  return ((struct nlmsgerr *)NLMSG_DATA((struct nlmsghdr *)answer))->error;
+  struct request answer;
+  exchange(socket, what, &answer);
+  int error;
+  memcpy(&error, answer.rest, sizeof error);
+  return error == -EEXIST || optional("set up the network", "", "netlink", error);
 }
 
 // The kernel completes an interface later, in threads of its own, and programs must not see how far those are. Asks until a byte of
@@ -199,11 +236,12 @@ static void await_answer(long socket, struct request *question, size_t at, unsig
   question->head.nlmsg_flags = NLM_F_REQUEST;
   for (int tries = 0; tries < 10000; tries++) {
     struct request answer;
-    call(__NR_sendto, socket, question, question->head.nlmsg_len, 0, 0, 0);
-    if (call(__NR_recvfrom, socket, &answer, sizeof answer, 0, 0, 0) < 0) return;
+    exchange(socket, question, &answer);
     if (answer.head.nlmsg_type != NLMSG_ERROR && (answer.rest[at] & mask) == bits) return;
-    call(__NR_poll, 0, 0, 1);
+    long millisecond[2] = {0, 1000000};
+    must("sleep", nanosleep, millisecond);
   }
+  fail("set up the network", "", "netlink", -ETIMEDOUT);
 }
 
 static void await_running(long socket, int index) {
@@ -240,8 +278,8 @@ static void add_ipv6(long socket, int index, uint32_t address) {
   link->ifi_index = index;
   link->ifi_flags = link->ifi_change = 0x80; // IFF_NOARP
   ask(socket, &silent);
-  put("/proc/sys/net/ipv6/conf/eth0/addr_gen_mode", "1");
-  put("/proc/sys/net/ipv6/conf/eth0/disable_ipv6", "0");
+  sysctl("/proc/sys/net/ipv6/conf/eth0/addr_gen_mode", "1");
+  sysctl("/proc/sys/net/ipv6/conf/eth0/disable_ipv6", "0");
   unsigned char bytes[16] = {0xfd, 0x10, [14] = (unsigned char)(address >> 8), (unsigned char)address};
   begin(&own, RTM_NEWADDR, NLM_F_CREATE);
   struct ifaddrmsg *at = more(&own, sizeof *at);
@@ -249,7 +287,7 @@ static void add_ipv6(long socket, int index, uint32_t address) {
   at->ifa_prefixlen = 64;
   at->ifa_index = (unsigned)index;
   attribute(&own, IFA_ADDRESS, bytes, sizeof bytes);
-  if (ask(socket, &own) != 0) return;
+  if (!ask(socket, &own)) return;
   own.head.nlmsg_type = RTM_GETADDR;
   await_answer(socket, &own, offsetof(struct ifaddrmsg, ifa_flags), IFA_F_TENTATIVE, 0);
   ask(socket, &silent); // Changes nothing, but waits for the lock under which the address gets its route.
@@ -258,10 +296,9 @@ static void add_ipv6(long socket, int index, uint32_t address) {
 // A pair of which both ends are here. Where the kernel has no such pairs, the machine has only its loopback interface.
 static void network(uint32_t address) {
   // The loopback interface has `::1`, as on most machines, and the others get no addresses of IPv6 by themselves.
-  put("/proc/sys/net/ipv6/conf/default/disable_ipv6", "1");
-  put("/proc/sys/net/ipv6/conf/lo/disable_ipv6", "0");
-  long socket = call(__NR_socket, 16 /* AF_NETLINK */, 3 | 0x80000, 0);
-  if (socket < 0) return;
+  sysctl("/proc/sys/net/ipv6/conf/default/disable_ipv6", "1");
+  sysctl("/proc/sys/net/ipv6/conf/lo/disable_ipv6", "0");
+  long socket = must("set up the network", socket, 16 /* AF_NETLINK */, 3 /* SOCK_RAW */ | O_CLOEXEC, NETLINK_ROUTE);
   uint32_t loopback = 127 | 1u << 24, wire = __builtin_bswap32(address);
   raise_interface(socket, 1, loopback, 8);
   unsigned char mac[6] = {2, 0, (unsigned char)wire, (unsigned char)(wire >> 8), (unsigned char)(wire >> 16), (unsigned char)(wire >> 24)};
@@ -283,77 +320,91 @@ static void network(uint32_t address) {
   peer->rta_len = (unsigned short)(end - (char *)peer);
   data->rta_len = (unsigned short)(end - (char *)data);
   info->rta_len = (unsigned short)(end - (char *)info);
-  if (ask(socket, &pair) == 0) {
+  if (ask(socket, &pair)) {
     raise_interface(socket, 3, 0, 0);
     raise_interface(socket, 2, wire, 8);
     await_running(socket, 2);
     await_running(socket, 3);
     add_ipv6(socket, 2, address);
   }
-  call(__NR_close, socket);
+  must("close a socket", close, socket);
 }
 
 // --- The filter ---
 
 static int hex_digit(char digit) { return digit <= '9' ? digit - '0' : digit - 'a' + 10; }
 
-static long install_filter(const char *hex) {
+static void install_filter(const char *hex) {
   static struct sock_filter code[512];
   size_t size = length(hex) / 2;
-  if (size > sizeof code) fail("install so long a filter", 0);
+  if (size > sizeof code) misuse("the filter is too long");
   for (size_t i = 0; i < size; i++) ((char *)code)[i] = (char)(hex_digit(hex[2 * i]) << 4 | hex_digit(hex[2 * i + 1]));
   struct sock_fprog program = {(unsigned short)(size / sizeof *code), code};
-  must(call(__NR_prctl, 38 /* PR_SET_NO_NEW_PRIVS */, 1, 0, 0, 0), "keep the program from more rights");
-  return call(__NR_seccomp, SECCOMP_SET_MODE_FILTER,
-              SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV, &program);
+  must("keep the program from more rights", prctl, PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
+  must("intercept system calls", seccomp, SECCOMP_SET_MODE_FILTER,
+       SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV, &program);
 }
 
 // --- The processes ---
 
 static int exit_code(int status) { return (status & 0x7f) == 0 ? status >> 8 & 0xff : 128 + (status & 0x7f); }
 
-static long fork_with(long flags) { return call(__NR_clone, flags | CLONE_FILES | 17 /* SIGCHLD */, 0, 0, 0, 0); }
+static long fork_with(long flags) { return call(__NR_clone, flags | CLONE_FILES | SIGCHLD, 0, 0, 0, 0); }
 
 // What the program may take, and sees as its limits: the same on each real machine, where that allows as much.
 static void limit(int resource, uint64_t soft, uint64_t hard) {
   uint64_t most[2];
-  must(call(__NR_prlimit64, 0, resource, 0, most), "read a limit");
+  must("read a limit", prlimit64, 0, resource, 0, most);
   if (hard < most[1]) most[1] = hard;
   most[0] = soft < most[1] ? soft : most[1];
-  must(call(__NR_prlimit64, 0, resource, most, 0), "set a limit");
+  must("set a limit", prlimit64, 0, resource, most, 0);
 }
 
 static void limits(void) {
-  limit(3 /* RLIMIT_STACK */, 8 << 20, ~0ULL);
-  limit(4 /* RLIMIT_CORE */, 0, 0);
-  limit(7 /* RLIMIT_NOFILE */, 1024, 1 << 20);
+  limit(RLIMIT_STACK, 8 << 20, ~0ULL);
+  limit(RLIMIT_CORE, 0, 0);
+  limit(RLIMIT_NOFILE, 1024, 1 << 20);
 }
 
 // Nothing of the supervisor's surroundings is inherited: descriptors, signals that it ignores or blocks, its mask for new files.
 static void begin_afresh(long output) {
-  call(__NR_dup2, output, 1);
-  call(__NR_dup2, output, 2);
-  call(__NR_dup2, call(__NR_open, "/dev/null", 0, 0), 0);
-  call(__NR_close_range, 3, ~0U, 0);
+  const char *purpose = "begin afresh";
+  for (int fd = 1; fd <= 2; fd++)
+    if (output != fd) must(purpose, dup3, output, fd);
+  long null = must(purpose, openat, AT_FDCWD, "/dev/null", O_RDONLY);
+  if (null != 0) must(purpose, dup3, null, 0);
+  must(purpose, close_range, 3, ~0U);
   uint64_t usual_action[4] = {0}, no_signals = 0;
-  for (int signal = 1; signal <= 64; signal++) call(__NR_rt_sigaction, signal, usual_action, 0, 8);
-  call(__NR_rt_sigprocmask, 2 /* SIG_SETMASK */, &no_signals, 0, 8);
-  call(__NR_umask, 022);
+  for (int signal = 1; signal <= 64; signal++)
+    if (signal != SIGKILL && signal != SIGSTOP) must(purpose, rt_sigaction, signal, usual_action, 0, sizeof no_signals);
+  must(purpose, rt_sigprocmask, SIG_SETMASK, &no_signals, 0, sizeof no_signals);
+  must(purpose, umask, 022);
 }
 
-static const uint64_t child_signal = 1 << (17 /* SIGCHLD */ - 1);
+static const uint64_t child_signal = 1 << (SIGCHLD - 1);
 
 // Waits for the first process of the machine, and ends it with the supervisor. The signal at a parent's end comes whenever the thread
 // ends that Linux takes for the parent, so it is only a reason to look.
 static int await_machine(long first, long supervisor) {
-  call(__NR_rt_sigprocmask, 0 /* SIG_BLOCK */, &child_signal, 0, sizeof child_signal);
-  call(__NR_prctl, 1 /* PR_SET_PDEATHSIG */, 17, 0, 0, 0);
+  const char *purpose = "wait for the machine";
+  must(purpose, rt_sigprocmask, SIG_BLOCK, &child_signal, 0, sizeof child_signal);
+  must(purpose, prctl, PR_SET_PDEATHSIG, SIGCHLD);
   int status = 0;
-  while (call(__NR_wait4, first, &status, 1 /* WNOHANG */, 0) != first) {
-    if (call(__NR_getppid, 0) != supervisor) call(__NR_kill, first, 9);
-    call(__NR_rt_sigtimedwait, &child_signal, 0, 0, sizeof child_signal);
+  while (must(purpose, wait4, first, &status, WNOHANG) != first) {
+    if (must(purpose, getppid, 0) != supervisor) must(purpose, kill, first, SIGKILL);
+    long signal = call(__NR_rt_sigtimedwait, &child_signal, 0, 0, sizeof child_signal);
+    if (signal != -EINTR) checked(purpose, "", "rt_sigtimedwait", signal);
   }
   return exit_code(status);
+}
+
+// The launcher may have been killed before the signal was asked for.
+static void end_with(long launcher) {
+  must("watch the launcher", prctl, PR_SET_PDEATHSIG, SIGKILL);
+  struct pollfd ended = {(int)launcher, POLLIN, 0};
+  long no_time[2] = {0, 0};
+  if (must("watch the launcher", ppoll, &ended, 1, no_time)) call(__NR_exit_group, 125);
+  must("watch the launcher", close, launcher);
 }
 
 // The work of the namespace's first process: it reaps the program and all orphans, and ends last.
@@ -363,9 +414,9 @@ static int init(long program) {
   while (call(__NR_waitid, P_ALL, 0, &ended, WEXITED | WNOWAIT | __WALL) == 0) {
     if (ended.si_pid == program) { // Before it is gone, which is what the supervisor waits for.
       code = (unsigned char)(ended.si_status + (ended.si_code == CLD_EXITED ? 0 : 128));
-      must(call(__NR_write, 2, &code, 1), "tell the exit code");
+      must("tell the exit code", write, 2, &code, 1);
     }
-    must(call(__NR_wait4, ended.si_pid, 0, __WALL), "reap a process");
+    must("reap a process", wait4, ended.si_pid, 0, __WALL);
   }
   return code;
 }
@@ -373,13 +424,13 @@ static int init(long program) {
 static void run(char **program, char **environment) {
   char candidate[4096];
   if (program[0][0] == '/' || program[0][0] == '.') {
-    fail(program[0], call(__NR_execve, program[0], program, environment));
+    fail("start ", program[0], "execve", call(__NR_execve, program[0], program, environment));
   }
   const char *path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
   for (char **each = environment; *each; each++)
     if ((*each)[0] == 'P' && (*each)[1] == 'A' && (*each)[2] == 'T' && (*each)[3] == 'H' && (*each)[4] == '=') path = *each + 5;
   size_t name = length(program[0]);
-  long last = -2;
+  long last = -ENOENT;
   while (*path) {
     size_t size = 0;
     while (path[size] && path[size] != ':') size++;
@@ -388,16 +439,16 @@ static void run(char **program, char **environment) {
       candidate[size] = '/';
       memcpy(candidate + size + 1, program[0], name + 1);
       long result = call(__NR_execve, candidate, program, environment);
-      if (result != -2) last = result;
+      if (result != -ENOENT) last = result;
     }
     path += size + (path[size] == ':');
   }
-  fail(program[0], last);
+  fail("start ", program[0], "execve", last);
 }
 
 static int start(int count, char **arguments) {
   char **environment = arguments + count + 1;
-  const char *host = "node", *folder = "/", *last_process = 0, *filter = "";
+  const char *host = "node", *directory = "/", *last_process = 0, *filter = "";
   uint32_t address = 0;
   long supervisor = 0, output = 2;
   static struct bind binds[MOUNTS];
@@ -411,26 +462,22 @@ static int start(int count, char **arguments) {
       case 'h': host = value; break;
       case 'a': address = (uint32_t)number(value); break;
       case 'p': last_process = value; break;
-      case 'd': folder = value; break;
+      case 'd': directory = value; break;
       case 'b':
       case 'r':
-        if (bound == MOUNTS) fail("show so many folders", 0);
+        if (bound == MOUNTS) misuse("a machine cannot show so many directories");
         binds[bound++] = (struct bind){value, arguments[at + 2], arguments[at][1] == 'r', -1};
         at++;
         break;
-      default: fail(arguments[at], 0);
+      default: misuse("an option is unknown");
     }
   }
   char **program = arguments + at + 1;
-  if (at + 1 >= count) fail("start nothing", 0);
+  if (at + 1 >= count) misuse("there is no program to start");
 
-  // Addresses in memory are the same in each run. It holds from the next program on, which is this one again.
-  long personality = call(__NR_personality, 0xffffffff);
-  if (!(personality & 0x0040000)) {
-    call(__NR_personality, personality | 0x0040000);
-    call(__NR_execve, "/proc/self/exe", arguments, environment);
-  }
   begin_afresh(output);
+  must("turn off address randomization", personality, ADDR_NO_RANDOMIZE); // It holds from the next execve on.
+  long launcher = must("watch the launcher", pidfd_open, call(__NR_getpid, 0));
 
   long own = CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWIPC | CLONE_NEWUTS | CLONE_NEWNET;
   long user = call(__NR_geteuid, 0), group = call(__NR_getegid, 0);
@@ -440,29 +487,29 @@ static int start(int count, char **arguments) {
     mapped = 1;
     first = fork_with(own | CLONE_NEWUSER);
   }
-  must(first, "make namespaces");
+  checked("make namespaces", "", "clone", first);
   if (first > 0) return await_machine(first, supervisor);
-  call(__NR_prctl, 1 /* PR_SET_PDEATHSIG */, 9, 0, 0, 0);
+  end_with(launcher);
   if (mapped) {
     char line[64];
-    put("/proc/self/setgroups", "deny");
+    must_put("/proc/self/setgroups", "deny");
     identity(line, user);
-    put("/proc/self/uid_map", line);
+    must_put("/proc/self/uid_map", line);
     identity(line, group);
-    put("/proc/self/gid_map", line);
+    must_put("/proc/self/gid_map", line);
   }
   mounts(binds, bound);
-  call(__NR_sethostname, host, length(host));
+  must("name the machine", sethostname, host, length(host));
   network(address);
   // What programs ask sockets about their machine's interfaces, the kernel answers for the network in which a socket was made.
-  must(call(__NR_socket, 2 /* AF_INET */, 2 | 0x80000, 0), "make a socket");
-  must(call(__NR_chdir, folder), folder);
-  if (last_process) put("/proc/sys/kernel/ns_last_pid", last_process);
+  must("make a socket", socket, 2 /* AF_INET */, 2 /* SOCK_DGRAM */ | O_CLOEXEC, 0);
+  must_at("enter ", directory, chdir, directory);
+  if (last_process) sysctl("/proc/sys/kernel/ns_last_pid", last_process);
 
-  long child = must(fork_with(0), "start a process");
+  long child = checked("start a process", "", "clone", fork_with(0));
   if (child > 0) return init(child);
   limits();
-  must(install_filter(filter), "watch the program's calls");
+  install_filter(filter);
   run(program, environment);
   return 127;
 }

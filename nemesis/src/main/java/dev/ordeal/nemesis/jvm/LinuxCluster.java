@@ -49,10 +49,10 @@ public final class LinuxCluster {
     /// @throws ClusterException if this machine cannot run programs in virtual time
     public static List<String> options(ClusterSpec spec) {
         OptionalLibraries.VIRTUAL_TIME.require();
-        Requirements.whyNot()
-                .ifPresent(why -> {
-                    throw new ClusterException(why);
-                });
+        Optional<String> obstacle = Requirements.mayTry() ? whyNot() : Requirements.whyNot();
+        obstacle.ifPresent(why -> {
+            throw new ClusterException(why);
+        });
         // In virtual time there is no way to the outside.
         LiveCluster.download(spec.system());
         return List.of("--enable-native-access=ALL-UNNAMED");

@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.host.HostException;
 import dev.ordeal.virtual.kernel.host.Launcher;
 import dev.ordeal.virtual.kernel.process.Batch;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
@@ -85,8 +86,8 @@ public final class LinuxProgram extends Program {
             LinuxProgram program = new LinuxProgram(world, name, start, printed);
             program.begin();
             return program;
-        } catch (IOException e) {
-            throw new IOException(Requirements.explained(String.valueOf(e.getMessage())), e);
+        } catch (HostException e) {
+            throw new IOException(Advice.here().explain(e), e);
         }
     }
 

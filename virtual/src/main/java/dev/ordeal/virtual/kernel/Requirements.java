@@ -1,14 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
-import dev.ordeal.virtual.kernel.host.Launcher;
-import dev.ordeal.virtual.kernel.host.Linux;
-import dev.ordeal.virtual.kernel.host.SeccompNotifier;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /// What a machine must have so that programs can run on simulated ones. It needs no root, no container and no compiler.
@@ -43,45 +35,20 @@ public final class Requirements {
         return Optional.empty();
     }
 
-    /// The same, but a machine is really made: only that shows what a container or a security module forbids.
-    public static Optional<String> whyNotWhenTried() {
-        return whyNot().or(Requirements::failure);
-    }
-
-    private static Optional<String> failure() {
+    /// Whether this JVM may make the trial without a warning about native access. That of a user's tests mostly may not.
+    public static boolean mayTry() {
         try {
-            Launcher launcher =
-                    Launcher.start(
-                            List.of("-f", SeccompFilter.ofTable(), "--", "/bin/sh"), Map.of());
-            SeccompNotifier.of(launcher).close();
-            launcher.kill();
-            String unused = launcher.awaitEnd();
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of(explained(String.valueOf(e.getMessage())));
+            return (boolean)
+                    Module.class
+                            .getMethod("isNativeAccessEnabled")
+                            .invoke(Requirements.class.getModule());
+        } catch (ReflectiveOperationException beforeJava22) {
+            return false;
         }
     }
 
-    /// Adds to a failure of the launcher what a user can do about it.
-    static String explained(String failure) {
-        if (!failure.contains("error 1\n")
-                && !failure.endsWith("error 1")
-                && !failure.endsWith("error 13")) {
-            return failure;
-        }
-        String advice = "run it as root, or allow user namespaces";
-        if (isOn("/proc/sys/kernel/apparmor_restrict_unprivileged_userns")) {
-            advice =
-                    "run it as root, or: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0";
-        } else if (Files.exists(Path.of("/.dockerenv"))) {
-            advice =
-                    "in a container, it needs the options --cap-add SYS_ADMIN --cap-add NET_ADMIN --security-opt seccomp=unconfined --security-opt apparmor=unconfined";
-        }
-        return "this machine lets no program have a file system and a network of its own (%s): %s"
-                .formatted(failure, advice);
-    }
-
-    private static boolean isOn(String setting) {
-        return Linux.text(setting).startsWith("1");
+    /// The same as [#whyNot], but a program is really run: only that shows what a container or a security module forbids.
+    public static Optional<String> whyNotWhenTried() {
+        return whyNot().or(Trial::failure);
     }
 }

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.cluster.FakeTime;
 import dev.ordeal.nemesis.cluster.FreePorts;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.nemesis.netns.NetnsCluster;
+import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.fetch.Commands;
@@ -69,10 +70,7 @@ public final class MachineCheck {
         virtualTime();
         place("libfaketime", FakeTime.library());
         for (TestedSystem system : Systems.all()) {
-            Optional<String> why = system.whyNotInstalled();
-            String state = why.isEmpty() ? "can be started" : "not installed";
-            String without = "--system " + system.name() + " on processes";
-            check("system " + system.name(), why.isEmpty(), state, why.orElse(""), without);
+            system(system);
         }
         List.of("python3", "node", "go").forEach(it -> place(it, Commands.installed(it)));
         return found;
@@ -86,6 +84,24 @@ public final class MachineCheck {
 
     private void check(String what, boolean met, String state, String remedy, String without) {
         found.add(new Requirement(what, met, state, remedy, without));
+    }
+
+    private void system(TestedSystem system) {
+        String what = "system " + system.name();
+        String without = "--system " + system.name();
+        Optional<String> why = system.whyNotInstalled();
+        if (why.isPresent()) {
+            check(what, false, "not installed", why.get(), without + " on processes");
+        } else if (system instanceof Downloaded fetched && !fetched.download().present()) {
+            check(
+                    what,
+                    false,
+                    "not downloaded",
+                    "ordeal systems --download " + system.name(),
+                    without + " offline; its first run downloads it");
+        } else {
+            check(what, true, "can be started", "", without);
+        }
     }
 
     private void place(String what, Optional<Path> place) {
@@ -150,7 +166,7 @@ public final class MachineCheck {
 
     private void virtualTime() {
         Optional<String> why = LinuxCluster.whyNot();
-        String[] parts = why.orElse("programs run on simulated machines").split(": (?!error)", 2);
+        String[] parts = why.orElse("programs run on simulated machines").split(": ", 2);
         String remedy = parts.length < 2 ? "use --cluster jvm for Java, or process" : parts[1];
         check("virtual time", why.isEmpty(), parts[0], remedy, "--cluster virtual");
     }

@@ -65,8 +65,7 @@ public final class Launcher {
         }
     }
 
-    public static Launcher start(List<String> arguments, Map<String, String> environment)
-            throws IOException {
+    public static Launcher start(List<String> arguments, Map<String, String> environment) {
         keepExitCodes();
         int[] pipe = Linux.pipe();
         long unused = Linux.call(SystemCall.FCNTL, pipe[1], F_SETFD, 0); // It is inherited.
@@ -79,8 +78,7 @@ public final class Launcher {
         Linux.close(pipe[1]);
         if (id < 0) {
             Linux.close(pipe[0]);
-            throw new IOException(
-                    "cannot start a process: posix_spawn returned " + Errno.ofRaw(id));
+            throw new HostException("start the launcher", "posix_spawn", Errno.ofRaw(id));
         }
         return new Launcher(id, pipe[0]);
     }

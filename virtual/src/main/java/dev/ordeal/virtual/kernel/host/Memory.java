@@ -1,8 +1,11 @@
 package dev.ordeal.virtual.kernel.host;
 
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOSYS;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
 import static dev.ordeal.virtual.kernel.abi.Errno.ESRCH;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.IOV_MAX;
 
+import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Structs.Rusage;
 import dev.ordeal.virtual.kernel.abi.Structs.Timespec;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
@@ -57,6 +60,10 @@ public record Memory(int process) {
         long moved = Linux.call(direction, process, HERE.address, 1, THERE.address, 1, 0);
         if (ESRCH.is(moved)) {
             throw new Gone(process);
+        }
+        if (EPERM.is(moved) || ENOSYS.is(moved)) {
+            throw new HostException(
+                    "reach the memory of a program", direction.toString(), Errno.ofRaw(moved));
         }
         if (moved != size) {
             throw new BadAddress(address);

@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.kernel.host;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOSYS;
 import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDWR;
@@ -35,8 +36,8 @@ public final class SeccompNotifier {
 
     private static final int LAUNCHERS_FILTER = 4;
 
-    /// Some seconds of them: a few come while the launcher starts.
-    private static final int MOST_REFUSALS = 20_000;
+    /// About a second of them: a few come while the launcher starts.
+    private static final int MOST_REFUSALS = 5_000;
 
     private final int listener;
 
@@ -58,7 +59,8 @@ public final class SeccompNotifier {
 
     /// Takes over the calls of the program that a launcher starts.
     ///
-    /// @throws IOException if there is none; the message says why, and what to do
+    /// @throws IOException if there is none
+    /// @throws HostException if that is because the machine refuses something
     public static SeccompNotifier of(Launcher launcher) throws IOException {
         int handle = Linux.pidfdOpen(launcher.id);
         try {
@@ -72,11 +74,11 @@ public final class SeccompNotifier {
                                     + launcher.awaitEnd());
                 }
                 int copy = Linux.pidfdGetfd(handle, LAUNCHERS_FILTER);
-                if (EPERM.is(copy) && ++refusals == MOST_REFUSALS) {
+                if ((EPERM.is(copy) || ENOSYS.is(copy)) && ++refusals == MOST_REFUSALS) {
                     launcher.kill();
                     String unused = launcher.awaitEnd();
-                    throw new IOException(
-                            "this machine lets no process look into its children: allow it with sudo sysctl kernel.yama.ptrace_scope=1, or in a container with --cap-add SYS_PTRACE");
+                    throw new HostException(
+                            "take a descriptor of a child", "pidfd_getfd", Errno.ofRaw(copy));
                 }
                 if (copy >= 0
                         && Linux.readlink("/proc/self/fd/" + copy).contains("seccomp")
@@ -86,7 +88,14 @@ public final class SeccompNotifier {
                 Linux.close(copy);
                 Linux.sleep(100_000);
             }
-            throw new IOException(launcher.awaitEnd());
+            String message = launcher.awaitEnd();
+            throw HostException.parse(message)
+                    .orElseThrow(() ->
+                            new IOException(
+                                    "the launcher ended with exit code "
+                                            + launcher.exitCode()
+                                            + ". "
+                                            + message));
         } finally {
             Linux.close(handle);
         }

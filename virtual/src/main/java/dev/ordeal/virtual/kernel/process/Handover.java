@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.kernel.process;
 
 import static dev.ordeal.virtual.kernel.abi.Errno.EFAULT;
+import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
 import static dev.ordeal.virtual.kernel.abi.Errno.EPIPE;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.EPIPE_WITHOUT_SIGNAL;
@@ -8,6 +9,7 @@ import static dev.ordeal.virtual.kernel.abi.Signal.SIGURG;
 
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.host.HostException;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Ptrace;
@@ -187,7 +189,7 @@ final class Handover {
     /// @return false if the call failed, so that the thread made another one, or ended
     boolean holdAtEvent(LinuxThread thread, int stops) {
         if (!thread.isHeld && !Ptrace.seize(thread.hostTid)) {
-            throw new IllegalStateException("cannot hold " + thread);
+            throw new HostException("hold a new program", "ptrace", EPERM);
         }
         thread.isHeld = false;
         answer(thread, BY_KERNEL);
