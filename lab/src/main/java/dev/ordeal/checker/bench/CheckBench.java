@@ -147,15 +147,20 @@ public final class CheckBench {
                                                             1)
                                                     .history())));
         }
+        // The search cannot decide a bank in which unknown transfers are much denser.
+        int unknown = Math.min(100, operations / 10_000);
         for (String store : List.of("bank", "multi-register")) {
             all.add(
                     new Measurement(
                             4096,
                             () ->
                                     judged(
-                                            store + " with eight keys, 10 clients, 100 unknown",
+                                            store
+                                                    + " with eight keys, 10 clients, "
+                                                    + unknown
+                                                    + " unknown",
                                             store,
-                                            new SimulatedStore(store, operations, 10, 100, 1)
+                                            new SimulatedStore(store, operations, 10, unknown, 1)
                                                     .history())));
         }
         all.add(

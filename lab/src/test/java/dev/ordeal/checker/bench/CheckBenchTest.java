@@ -20,7 +20,7 @@ class CheckBenchTest {
                         .flatMap(measurement -> measurement.take().get().stream())
                         .toList();
 
-        assertThat(figures).hasSize(26);
+        assertThat(figures).hasSize(27);
         assertThat(figures)
                 .allSatisfy(figure -> {
                     String verdict =
@@ -40,8 +40,7 @@ class CheckBenchTest {
         return what.contains("written once")
                 ? "distinct"
                 : switch (what.replaceAll("[ ,].*", "")) {
-                    case "register" -> "search";
-                    case "event" -> "online";
+                    case "register", "bank", "multi-register" -> "search";
                     case "queue" -> "distinct-queue";
                     case "stack" -> "distinct-stack";
                     case "priority-queue" -> "distinct-priority-queue";
