@@ -33,7 +33,7 @@ struct batch {
 // The fourth page. The third one is the stack: that of the program may have no room.
 extern struct batch batch __attribute__((visibility("hidden")));
 
-// Of the clock; see clock.S.
+// Of the clock; see clock-x86_64.S.
 extern long now __attribute__((visibility("hidden")));
 
 static void copy(char *to, const char *from, unsigned long size) {

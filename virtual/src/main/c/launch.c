@@ -46,6 +46,19 @@
 
 // --- The kernel ---
 
+#ifdef __aarch64__
+__asm__(".globl _start\n_start:\n  mov x0, sp\n  bl begin_process\n");
+
+static long call6(long nr, long a, long b, long c, long d, long e, long f) {
+  register long x8 __asm__("x8") = nr;
+  register long x0 __asm__("x0") = a, x1 __asm__("x1") = b, x2 __asm__("x2") = c;
+  register long x3 __asm__("x3") = d, x4 __asm__("x4") = e, x5 __asm__("x5") = f;
+  __asm__ volatile("svc 0" : "+r"(x0) : "r"(x8), "r"(x1), "r"(x2), "r"(x3), "r"(x4), "r"(x5) : "memory");
+  return x0;
+}
+#else
+__asm__(".globl _start\n_start:\n  mov %rsp, %rdi\n  and $-16, %rsp\n  call begin_process\n");
+
 static long call6(long nr, long a, long b, long c, long d, long e, long f) {
   long result;
   register long r10 __asm__("r10") = d;
@@ -57,6 +70,8 @@ static long call6(long nr, long a, long b, long c, long d, long e, long f) {
                    : "rcx", "r11", "memory");
   return result;
 }
+#endif
+
 #define call(nr, ...) PAD(nr, __VA_ARGS__, 0, 0, 0, 0, 0, 0)
 #define PAD(nr, a, b, c, d, e, f, ...) call6(nr, (long)(a), (long)(b), (long)(c), (long)(d), (long)(e), (long)(f))
 
@@ -517,5 +532,3 @@ static int start(int count, char **arguments) {
 __attribute__((used)) static void begin_process(long *stack) {
   call(__NR_exit_group, start((int)stack[0], (char **)(stack + 1)));
 }
-
-__asm__(".globl _start\n_start:\n  mov %rsp, %rdi\n  and $-16, %rsp\n  call begin_process\n");

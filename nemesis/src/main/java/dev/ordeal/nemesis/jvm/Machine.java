@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.jvm;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.virtual.kernel.LinuxProgram;
 import dev.ordeal.virtual.kernel.SysFs;
+import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Host;
 import dev.ordeal.virtual.world.World;
@@ -56,6 +57,18 @@ final class Machine {
             core id\t\t: 0
             cpu cores\t: 1
             flags\t\t: fpu tsc cx8 cmov mmx fxsr sse sse2 syscall nx lm
+
+            """;
+
+    private static final String ARM_PROCESSOR =
+            """
+            processor\t: 0
+            Features\t: fp asimd
+            CPU implementer\t: 0x00
+            CPU architecture: 8
+            CPU variant\t: 0x0
+            CPU part\t: 0x000
+            CPU revision\t: 0
 
             """;
 
@@ -144,7 +157,9 @@ final class Machine {
         Files.writeString(beside.resolve("hostname"), name + "\n");
         Files.writeString(beside.resolve("resolv.conf"), "");
         Files.writeString(beside.resolve("meminfo"), MEMORY);
-        Files.writeString(beside.resolve("cpuinfo"), PROCESSOR);
+        Files.writeString(
+                beside.resolve("cpuinfo"),
+                Architecture.CURRENT == Architecture.ARM64 ? ARM_PROCESSOR : PROCESSOR);
         Files.writeString(beside.resolve("loadavg"), "0.00 0.00 0.00 1/100 100\n");
     }
 

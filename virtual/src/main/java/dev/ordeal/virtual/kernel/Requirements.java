@@ -1,5 +1,13 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.virtual.kernel.abi.Auxv.AT_PAGESZ;
+
+import dev.ordeal.virtual.kernel.host.SharedMemory;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -15,9 +23,9 @@ public final class Requirements {
     /// Why no program can run so here, and what to do; empty if it can.
     public static Optional<String> whyNot() {
         String system = System.getProperty("os.name") + " on " + System.getProperty("os.arch");
-        if (!system.equals("Linux on amd64")) {
+        if (!system.matches("Linux on (amd64|aarch64)")) {
             return Optional.of(
-                    "programs run in virtual time on Linux with a processor of the type x86-64, and this is "
+                    "programs run in virtual time on Linux with a processor of the type x86-64 or arm64, and this is "
                             + system);
         }
         if (Runtime.version().feature() < OLDEST_JAVA) {
@@ -32,7 +40,31 @@ public final class Requirements {
                 && Integer.parseInt(parts[0]) * 1000 + Integer.parseInt(parts[1]) < OLDEST_LINUX) {
             return Optional.of("virtual time needs Linux 5.19 or newer, and this is " + version);
         }
-        return Optional.empty();
+        return whyNotWithPagesOf(pageBytes());
+    }
+
+    static Optional<String> whyNotWithPagesOf(long bytes) {
+        return bytes == SharedMemory.PAGE
+                ? Optional.empty()
+                : Optional.of(
+                        "virtual time is tested only with pages of 4 KiB, and this kernel has %s KiB: use a kernel or a virtual machine with pages of 4 KiB"
+                                .formatted(bytes >> 10));
+    }
+
+    private static long pageBytes() {
+        try {
+            ByteBuffer auxv =
+                    ByteBuffer.wrap(Files.readAllBytes(Path.of("/proc/self/auxv")))
+                            .order(ByteOrder.LITTLE_ENDIAN);
+            for (int at = 0; at < auxv.limit(); at += 2 * Long.BYTES) {
+                if (auxv.getLong(at) == AT_PAGESZ) {
+                    return auxv.getLong(at + Long.BYTES);
+                }
+            }
+        } catch (IOException e) {
+            // The trial says what is wrong with /proc.
+        }
+        return SharedMemory.PAGE;
     }
 
     /// Whether this JVM may make the trial without a warning about native access. That of a user's tests mostly may not.

@@ -5,6 +5,7 @@ import static dev.ordeal.virtual.kernel.abi.Mman.MAP_ANONYMOUS;
 import static dev.ordeal.virtual.kernel.abi.Mman.MAP_SHARED;
 import static dev.ordeal.virtual.kernel.abi.Mman.PROT_EXEC;
 import static dev.ordeal.virtual.kernel.abi.Mman.PROT_WRITE;
+import static dev.ordeal.virtual.kernel.abi.Seccomp.AUDIT_ARCH_AARCH64;
 import static dev.ordeal.virtual.kernel.abi.Seccomp.AUDIT_ARCH_X86_64;
 import static dev.ordeal.virtual.kernel.abi.Seccomp.BPF_ABS;
 import static dev.ordeal.virtual.kernel.abi.Seccomp.BPF_JEQ;
@@ -18,6 +19,7 @@ import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_RET_ALLOW;
 import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_RET_ERRNO;
 import static dev.ordeal.virtual.kernel.abi.Seccomp.SECCOMP_RET_USER_NOTIF;
 
+import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.abi.Structs.SeccompData;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.nio.ByteBuffer;
@@ -40,7 +42,7 @@ final class SeccompFilter {
     private void write() {
         // The calls of a 32-bit program have other numbers.
         load(SeccompData.ARCH);
-        jump(BPF_JEQ, AUDIT_ARCH_X86_64, 1, 0);
+        jump(BPF_JEQ, Architecture.pick(AUDIT_ARCH_X86_64, AUDIT_ARCH_AARCH64), 1, 0);
         ret(SECCOMP_RET_ERRNO | ENOSYS.number);
 
         load(SeccompData.NR);

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The C compiler compares each number of `kernel.abi` with the headers of the machine.
+/// The C compiler compares each number of `kernel.abi` with the headers of the machine. With `-Dos.arch` and `-Dordeal.cc`, a cross
+/// compiler does it for the other architecture.
 @Tag("landing")
 final class AbiIT {
     private static final Path SOURCES = Path.of("src/main/java/dev/ordeal/virtual/kernel/abi");
@@ -116,7 +117,7 @@ final class AbiIT {
         Path source = Files.write(directory.resolve("abi.c"), assertions);
         Process compiler =
                 new ProcessBuilder(
-                                "cc",
+                                System.getProperty("ordeal.cc", "cc"),
                                 "-fsyntax-only",
                                 "-include",
                                 "src/test/c/abi.h",

@@ -79,4 +79,13 @@ final class AdviceTest {
                 .content()
                 .contains(Advice.DOCKER_OPTIONS);
     }
+
+    @Test
+    void anUntestedPageSizeIsRefused() {
+        assertThat(Requirements.whyNotWithPagesOf(4096)).isEmpty();
+        assertThat(Requirements.whyNotWithPagesOf(16384))
+                .get()
+                .asString()
+                .contains("this kernel has 16 KiB");
+    }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.virtual.kernel.abi.Architecture;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetAddress;
@@ -94,7 +95,9 @@ final class MachineIT {
     void itsLinuxIsTheSameOnEachRealMachine() throws IOException, InterruptedException {
         assertThat(run("uname -snrm; cat /proc/version /proc/sys/kernel/osrelease", 1))
                 .containsExactly(
-                        "Linux one 5.19.0 x86_64", "Linux version 5.19.0 #1 SMP", "5.19.0");
+                        "Linux one 5.19.0 " + Architecture.CURRENT.machine,
+                        "Linux version 5.19.0 #1 SMP",
+                        "5.19.0");
     }
 
     /// A read-only file system lets pipes be opened, and the program would wait there in real time.

@@ -16,7 +16,7 @@ final class SourcesTest {
     void theProgramsInTheJarAreMadeOfTheirSources() throws Exception {
         String digests = new String(Launcher.resource("sources.sha256"), StandardCharsets.UTF_8);
         assertThat(digests.lines())
-                .hasSize(4)
+                .hasSize(5)
                 .allSatisfy(line -> {
                     String[] parts = line.split("\\s+", 2);
                     byte[] source = Files.readAllBytes(Path.of("src/main/c", parts[1]));

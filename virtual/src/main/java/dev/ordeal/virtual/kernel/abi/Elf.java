@@ -6,6 +6,8 @@ public final class Elf {
 
     public static final int PT_LOAD = 1;
 
+    public static final int SHF_EXECINSTR = 4;
+
     public static final int SHT_DYNSYM = 11;
 
     private Elf() {}

@@ -49,12 +49,12 @@ public final class Fcntl {
     public static final int O_APPEND = 0x400;
     public static final int O_NONBLOCK = 0x800;
     public static final int O_DSYNC = 0x1000;
-    public static final int O_DIRECT = 0x4000;
-    public static final int O_DIRECTORY = 0x10000;
-    public static final int O_NOFOLLOW = 0x20000;
+    public static final int O_DIRECT = Architecture.pick(0x4000, 0x10000);
+    public static final int O_DIRECTORY = Architecture.pick(0x10000, 0x4000);
+    public static final int O_NOFOLLOW = Architecture.pick(0x20000, 0x8000);
     public static final int O_CLOEXEC = 0x80000;
     public static final int O_PATH = 0x200000;
-    public static final int O_TMPFILE = 0x410000;
+    public static final int O_TMPFILE = Architecture.pick(0x410000, 0x404000);
 
     public static final int PATH_MAX = 0x1000;
 

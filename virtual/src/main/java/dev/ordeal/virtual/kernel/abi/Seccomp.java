@@ -3,6 +3,7 @@ package dev.ordeal.virtual.kernel.abi;
 /// Filters and their notifications; see seccomp(2) and seccomp_unotify(2).
 public final class Seccomp {
     public static final int AUDIT_ARCH_X86_64 = 0xc000003e;
+    public static final int AUDIT_ARCH_AARCH64 = 0xc00000b7;
 
     public static final int BPF_K = 0;
     public static final int BPF_LD = 0;

@@ -4,20 +4,27 @@ package dev.ordeal.virtual.kernel.abi;
 public final class Structs {
     private Structs() {}
 
+    /// `struct user_regs_struct`
+    public static final class UserRegsStruct {
+        public static final int SIZE = Architecture.pick(216, 272);
+
+        private UserRegsStruct() {}
+    }
+
     /// `struct stat`
     public static final class Stat {
         public static final int ST_DEV = 0;
         public static final int ST_INO = 8;
-        public static final int ST_NLINK = 16;
-        public static final int ST_MODE = 24;
-        public static final int ST_UID = 28;
+        public static final int ST_NLINK = Architecture.pick(16, 20);
+        public static final int ST_MODE = Architecture.pick(24, 16);
+        public static final int ST_UID = Architecture.pick(28, 24);
         public static final int ST_SIZE = 48;
         public static final int ST_BLKSIZE = 56;
         public static final int ST_BLOCKS = 64;
         public static final int ST_ATIM = 72;
         public static final int ST_MTIM = 88;
         public static final int ST_CTIM = 104;
-        public static final int SIZE = 144;
+        public static final int SIZE = Architecture.pick(144, 128);
 
         private Stat() {}
     }
@@ -264,8 +271,8 @@ public final class Structs {
     /// `struct epoll_event`
     public static final class EpollEvent {
         public static final int EVENTS = 0;
-        public static final int DATA = 4;
-        public static final int SIZE = 12;
+        public static final int DATA = Architecture.pick(4, 8);
+        public static final int SIZE = Architecture.pick(12, 16);
 
         private EpollEvent() {}
     }
@@ -350,6 +357,7 @@ public final class Structs {
         public static final int E_SHOFF = 40;
         public static final int E_SHENTSIZE = 58;
         public static final int E_SHNUM = 60;
+        public static final int SIZE = 64;
 
         private Elf64Ehdr() {}
     }
@@ -367,9 +375,11 @@ public final class Structs {
     /// `Elf64_Shdr`
     public static final class Elf64Shdr {
         public static final int SH_TYPE = 4;
+        public static final int SH_FLAGS = 8;
         public static final int SH_OFFSET = 24;
         public static final int SH_SIZE = 32;
         public static final int SH_LINK = 40;
+        public static final int SIZE = 64;
 
         private Elf64Shdr() {}
     }

@@ -3,6 +3,7 @@ package dev.ordeal.virtual.kernel.files;
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
 
+import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.sockets.ProcNet;
@@ -104,7 +105,8 @@ public final class ProcFs {
 
     /// The answer to `uname`.
     public static byte[] utsname(String machine) {
-        List<String> names = List.of("Linux", machine, RELEASE, VERSION, "x86_64", "(none)");
+        List<String> names =
+                List.of("Linux", machine, RELEASE, VERSION, Architecture.CURRENT.machine, "(none)");
         byte[] all = new byte[names.size() * NAME_BYTES];
         for (int i = 0; i < names.size(); i++) {
             byte[] name = names.get(i).getBytes(StandardCharsets.UTF_8);

@@ -8,6 +8,7 @@ import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIG_IGN;
 import static dev.ordeal.virtual.kernel.abi.Wait.WNOHANG;
 
+import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.io.IOException;
@@ -35,7 +36,8 @@ public final class Launcher {
     private static final Scratch VARIABLES = new Scratch(1 << 20);
 
     /// The program in memory, as a path that can be started.
-    private static final String PROGRAM = Linux.program(resource("launch-x86_64"));
+    private static final String PROGRAM =
+            Linux.program(resource("launch-" + Architecture.CURRENT.machine));
 
     /// Its number, as the supervisor sees it.
     public final int id;

@@ -13,9 +13,11 @@ import static dev.ordeal.virtual.kernel.abi.Ioctl.FIONREAD;
 import static dev.ordeal.virtual.kernel.abi.Mman.MAP_SHARED;
 import static dev.ordeal.virtual.kernel.abi.Mman.PROT_READ;
 import static dev.ordeal.virtual.kernel.abi.Mman.PROT_WRITE;
+import static dev.ordeal.virtual.kernel.abi.Poll.POLLIN;
 import static dev.ordeal.virtual.kernel.abi.Resource.RLIMIT_NOFILE;
 
 import dev.ordeal.virtual.kernel.abi.Errno;
+import dev.ordeal.virtual.kernel.abi.Structs.Pollfd;
 import dev.ordeal.virtual.kernel.abi.Structs.Stat;
 import dev.ordeal.virtual.kernel.abi.Structs.Timespec;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
@@ -157,11 +159,11 @@ public final class Linux {
     }
 
     public static int open(String path, int flags) {
-        return (int) call(SystemCall.OPEN, path(path), flags | O_CLOEXEC, 0);
+        return (int) call(SystemCall.OPENAT, AT_FDCWD, path(path), flags | O_CLOEXEC, 0);
     }
 
     public static boolean exists(String path) {
-        return call(SystemCall.ACCESS, path(path), 0, 0) == 0;
+        return call(SystemCall.FACCESSAT, AT_FDCWD, path(path), 0, 0) == 0;
     }
 
     /// When a file was last changed in any way, in nanoseconds; 0 if there is none.
@@ -203,7 +205,7 @@ public final class Linux {
 
     /// Where a symbolic link points to; empty if there is none.
     public static String readlink(String link) {
-        long size = call(SystemCall.READLINK, path(link), SMALL.address, PATH_MAX);
+        long size = call(SystemCall.READLINKAT, AT_FDCWD, path(link), SMALL.address, PATH_MAX);
         return size < 0 ? "" : new String(SMALL.bytes((int) size), StandardCharsets.UTF_8);
     }
 
@@ -220,7 +222,7 @@ public final class Linux {
 
     /// Makes the file by which a Unix socket is found.
     public static long makeSocket(String path) {
-        return call(SystemCall.MKNOD, path(path), S_IFSOCK | 0755, 0);
+        return call(SystemCall.MKNODAT, AT_FDCWD, path(path), S_IFSOCK | 0755, 0);
     }
 
     /// A descriptor of a new file in memory, at its beginning.
@@ -295,12 +297,15 @@ public final class Linux {
 
     /// Which of two descriptors has something to read: a sum of 1 and 2; 0 after the time.
     public static int readable(int one, int other, int milliseconds) {
-        SMALL.putInt(0, one).putInt(4, 1).putInt(8, other).putInt(12, 1);
-        long count = call(SystemCall.POLL, SMALL.address, 2, milliseconds);
-        if (count <= 0) {
+        int timeout = 2 * Pollfd.SIZE;
+        SMALL.putInts(0, one, POLLIN).putInts(Pollfd.SIZE, other, POLLIN);
+        SMALL.putLong(timeout, milliseconds / 1_000)
+                .putLong(timeout + Timespec.TV_NSEC, milliseconds % 1_000 * 1_000_000L);
+        if (call(SystemCall.PPOLL, SMALL.address, 2, SMALL.address + timeout) <= 0) {
             return 0;
         }
-        return (SMALL.getInt(4) >> 16 & 1) | (SMALL.getInt(12) >> 16 & 1) << 1;
+        return (SMALL.getShort(Pollfd.REVENTS) & POLLIN)
+                | (SMALL.getShort(Pollfd.SIZE + Pollfd.REVENTS) & POLLIN) << 1;
     }
 
     /// Both ends of a new pipe.

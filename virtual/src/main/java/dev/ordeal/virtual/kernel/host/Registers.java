@@ -1,39 +1,55 @@
 package dev.ordeal.virtual.kernel.host;
 
-import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_GETFPREGS;
-import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_GETREGS;
-import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_PEEKUSER;
-import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_POKEUSER;
+import static dev.ordeal.virtual.kernel.abi.PtraceRequest.NT_PRFPREG;
+import static dev.ordeal.virtual.kernel.abi.PtraceRequest.NT_PRSTATUS;
+import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_GETREGSET;
+import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_SETREGSET;
 
+import dev.ordeal.virtual.kernel.abi.Architecture;
+import dev.ordeal.virtual.kernel.abi.Structs.UserRegsStruct;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
 
-/// The registers of a thread that the [Ptrace] has stopped, by their places among all.
+/// The registers of a thread that [Ptrace] has stopped, by their offsets in `struct user_regs_struct`.
 public final class Registers {
-    /// The number of a call before it, and its answer after it.
-    public static final int ANSWER = 80;
+    /// The number of the next system call: `rax`, `x8`.
+    public static final int NEXT_CALL = Architecture.pick(80, 64);
 
-    public static final int SECOND_ARGUMENT = 104;
-    public static final int FIRST_ARGUMENT = 112;
+    /// The call that the kernel would restart: `orig_rax`, `x8`.
+    public static final int RESTARTED_CALL = Architecture.pick(120, 64);
 
-    /// The call that the kernel would begin again.
-    public static final int CALL = 120;
+    public static final int FIRST_ARGUMENT = Architecture.pick(112, 0);
+    public static final int SECOND_ARGUMENT = Architecture.pick(104, 8);
+    public static final int NEXT_INSTRUCTION = Architecture.pick(128, 256);
+    public static final int STACK_POINTER = Architecture.pick(152, 248);
 
-    public static final int NEXT_INSTRUCTION = 128;
-    public static final int STACK_POINTER = 152;
-
-    private static final int GENERAL_BYTES = 216;
-    private static final Scratch VALUES = new Scratch(GENERAL_BYTES + 512);
+    private static final Scratch VALUES =
+            new Scratch(UserRegsStruct.SIZE + Architecture.pick(512, 528));
+    private static final Scratch IOVEC = new Scratch(2 * Long.BYTES);
 
     private Registers() {}
 
     public static long get(int thread, int register) {
-        long unused =
-                Linux.call(SystemCall.PTRACE, PTRACE_PEEKUSER, thread, register, VALUES.address);
-        return VALUES.getLong(0);
+        transfer(PTRACE_GETREGSET, thread, NT_PRSTATUS, 0, UserRegsStruct.SIZE);
+        return VALUES.getLong(register);
     }
 
     public static void set(int thread, int register, long value) {
-        long unused = Linux.call(SystemCall.PTRACE, PTRACE_POKEUSER, thread, register, value);
+        if (get(thread, register) != value) {
+            VALUES.putLong(register, value);
+            transfer(PTRACE_SETREGSET, thread, NT_PRSTATUS, 0, UserRegsStruct.SIZE);
+        }
+    }
+
+    /// Whether it was stopped within a system call. On arm64 it is then back before the call's instruction.
+    public static boolean isInCall(int thread) {
+        return Architecture.CURRENT == Architecture.X86_64 && get(thread, RESTARTED_CALL) >= 0;
+    }
+
+    /// The general ones, and then those for floating point.
+    public static byte[] all(int thread) {
+        transfer(PTRACE_GETREGSET, thread, NT_PRSTATUS, 0, UserRegsStruct.SIZE);
+        transfer(PTRACE_GETREGSET, thread, NT_PRFPREG, UserRegsStruct.SIZE, VALUES.size());
+        return VALUES.bytes(VALUES.size());
     }
 
     /// Of [#all], those that say where a thread is in its program.
@@ -44,10 +60,8 @@ public final class Registers {
         return place;
     }
 
-    public static byte[] all(int thread) {
-        long unused = Linux.call(SystemCall.PTRACE, PTRACE_GETREGS, thread, 0, VALUES.address);
-        long floating = VALUES.address + GENERAL_BYTES;
-        unused = Linux.call(SystemCall.PTRACE, PTRACE_GETFPREGS, thread, 0, floating);
-        return VALUES.bytes(VALUES.size());
+    private static void transfer(int request, int thread, int set, int from, int to) {
+        IOVEC.putLong(0, VALUES.address + from).putLong(Long.BYTES, to - from);
+        long unused = Linux.call(SystemCall.PTRACE, request, thread, set, IOVEC.address);
     }
 }

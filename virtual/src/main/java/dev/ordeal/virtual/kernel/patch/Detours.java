@@ -6,6 +6,7 @@ import static dev.ordeal.virtual.kernel.abi.Auxv.AT_PHNUM;
 import static dev.ordeal.virtual.kernel.abi.Elf.PF_X;
 import static dev.ordeal.virtual.kernel.abi.Elf.PT_LOAD;
 
+import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.abi.Structs.Elf64Phdr;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
@@ -62,6 +63,9 @@ public final class Detours {
 
     /// For a program that has been loaded, and that the `Ptrace` holds; null if it gets none.
     public static @Nullable Detours of(Tracee tracee, Map<Integer, Long> auxv) {
+        if (Architecture.CURRENT != Architecture.X86_64) {
+            return null;
+        }
         long entry = auxv.getOrDefault(AT_ENTRY, 0L);
         for (MemoryMap.Region region : MemoryMap.of(tracee.hostPid())) {
             if (region.isCode() && region.overlaps(entry, entry + 1)) {
@@ -122,7 +126,7 @@ public final class Detours {
                     .putLong(shared + SharedMemory.BATCH_ENTRY); // mov r11, …
             detour.put(HexFormat.of().parseHex("41ffe3")); // jmp r11
             tracee.write(at, bytes);
-            tracee.jump(moved, at);
+            X86.jump(tracee, moved, at);
             at += DETOUR_BYTES;
         }
     }

@@ -21,6 +21,7 @@ public final class Preparation {
     /// Replaces the random bytes of a program that has been loaded, and has not begun.
     public static void seed(Tracee tracee, Map<Integer, Long> auxv, SplittableRandom random) {
 
+        InstructionSet.CURRENT.hideFeatures(tracee);
         Long randomBytes = auxv.get(AT_RANDOM);
         if (randomBytes != null) {
             byte[] bytes = new byte[16];
@@ -50,9 +51,7 @@ public final class Preparation {
                     && !region.isShared()
                     && region.name().startsWith("/")
                     && scanned.add(region.from())) {
-                Code code = Code.of(tracee, region);
-                code.readings().forEach(each -> each.stop(tracee, region.from()));
-                code.masks().forEach(at -> tracee.write(region.from() + at, (byte) 0));
+                InstructionSet.CURRENT.patch(tracee, region);
             }
         }
     }

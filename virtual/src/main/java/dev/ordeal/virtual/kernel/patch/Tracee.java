@@ -2,8 +2,7 @@ package dev.ordeal.virtual.kernel.patch;
 
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Ptrace;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import dev.ordeal.virtual.kernel.host.Registers;
 
 /// A process of which ptrace holds one thread. Only then can its code be written over: newer kernels allow nobody else to.
 public record Tracee(int hostPid, int hostTid) {
@@ -15,8 +14,13 @@ public record Tracee(int hostPid, int hostTid) {
         Ptrace.poke(hostTid, at, bytes);
     }
 
-    void jump(long from, long to) {
-        ByteBuffer jmp = ByteBuffer.allocate(5).order(ByteOrder.LITTLE_ENDIAN);
-        write(from, jmp.put((byte) 0xe9).putInt((int) (to - from - 5)).array());
+    /// Where a program that has not begun has its auxiliary vector: on its stack, behind the addresses of its arguments and its environment.
+    public long auxvAddress() {
+        long stack = Registers.get(hostTid, Registers.STACK_POINTER);
+        long at = stack + Long.BYTES * (memory().i64(stack) + 2);
+        while (memory().i64(at) != 0) {
+            at += Long.BYTES;
+        }
+        return at + Long.BYTES;
     }
 }

@@ -6,10 +6,10 @@ import static dev.ordeal.virtual.kernel.abi.Mman.PROT_EXEC;
 import static dev.ordeal.virtual.kernel.abi.Mman.PROT_READ;
 import static dev.ordeal.virtual.kernel.abi.Mman.PROT_WRITE;
 
+import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.abi.Structs.Elf64Ehdr;
 import dev.ordeal.virtual.kernel.abi.Structs.Elf64Shdr;
 import dev.ordeal.virtual.kernel.abi.Structs.Elf64Sym;
-import dev.ordeal.virtual.kernel.abi.SystemCall;
 import dev.ordeal.virtual.kernel.host.Launcher;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
 import dev.ordeal.virtual.kernel.host.Registers;
@@ -22,7 +22,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Replaces the functions that Linux puts into each program, so that it gets the time and randomness without a system call (the vDSO). Ours
-/// are in `clock.S`, and read the `SharedClock`.
+/// are in `clock-MACHINE.S`, and read the `SharedClock`.
 ///
 /// @param code where they are in the program
 public record Vdso(Tracee tracee, long code) {
@@ -34,18 +34,12 @@ public record Vdso(Tracee tracee, long code) {
     public static final Part CLOCK = new Part(SharedMemory.PAGE, PROT_READ | PROT_WRITE);
     public static final Part ALL = new Part(SharedMemory.SIZE, PROT_READ | PROT_WRITE | PROT_EXEC);
 
-    private static final byte[] CODE = Launcher.resource("clock-x86_64");
-    private static final int GET_TIME = 0;
-    private static final int GET_TIME_OF_DAY = 80;
-    private static final int TIME = 144;
-    private static final int FIRST = 240;
-    private static final int FIRST_DATA = 304;
-    private static final int SHARED = 336;
+    private static final byte[] CODE = Launcher.resource("clock-" + Architecture.CURRENT.machine);
 
-    /// `return -ENOSYS;`, so that the program makes the system call.
-    private static final byte[] RETURN_ENOSYS = {
-        0x48, (byte) 0xc7, (byte) 0xc0, (byte) 0xda, -1, -1, -1, (byte) 0xc3
-    };
+    // It ends with the first instructions of a process, and their data.
+    private static final int SHARED = CODE.length - Long.BYTES;
+    private static final int FIRST_DATA = SHARED - 4 * Long.BYTES;
+    private static final int FIRST = FIRST_DATA - 64;
 
     /// For a program that has been loaded, and that the `Ptrace` holds; null if this Linux has no such functions.
     public static @Nullable Vdso install(Tracee tracee, Map<Integer, Long> auxv) {
@@ -62,20 +56,10 @@ public record Vdso(Tracee tracee, long code) {
         // There is nothing at the end, or the table of sections, which no program needs.
         Vdso ours = new Vdso(tracee, region.to() - CODE.length);
         tracee.write(ours.code, CODE);
-        functions(image).forEach((name, at) -> ours.replace(name, base + at));
+        functions(image)
+                .forEach((name, at) ->
+                        InstructionSet.CURRENT.replace(tracee, name, base + at, ours.code));
         return ours;
-    }
-
-    private void replace(String name, long at) {
-        switch (name) {
-            case "__vdso_clock_gettime" -> tracee.jump(at, code + GET_TIME);
-            case "__vdso_gettimeofday" -> tracee.jump(at, code + GET_TIME_OF_DAY);
-            case "__vdso_time" -> tracee.jump(at, code + TIME);
-            case "__vdso_getrandom" -> tracee.write(at, RETURN_ENOSYS);
-            case "__vdso_getcpu" -> call(tracee, at, SystemCall.GETCPU.number);
-            case "__vdso_clock_getres" -> call(tracee, at, SystemCall.CLOCK_GETRES.number);
-            default -> {}
-        }
     }
 
     /// Lets the program map the shared memory before its first instruction. Its first call is `mmap` then, and its second one `close`.
@@ -94,20 +78,6 @@ public record Vdso(Tracee tracee, long code) {
         byte[] bytes = new byte[Long.BYTES * numbers.length];
         ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().put(numbers);
         tracee.write(code + at, bytes);
-    }
-
-    /// `mov eax, NUMBER; syscall; ret`
-    private static void call(Tracee tracee, long at, int number) {
-        tracee.write(
-                at,
-                (byte) 0xb8,
-                (byte) number,
-                (byte) (number >> 8),
-                (byte) 0,
-                (byte) 0,
-                (byte) 0x0f,
-                (byte) 0x05,
-                (byte) 0xc3);
     }
 
     /// The functions in an ELF image, by name.

@@ -7,6 +7,7 @@ import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Ptrace;
 import dev.ordeal.virtual.kernel.host.Registers;
 import dev.ordeal.virtual.kernel.host.SharedMemory;
+import dev.ordeal.virtual.kernel.patch.InstructionSet;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// is known by its registers, which [go round][Rounds]. Wherever it was stopped, it is left at the same place of the round, so that runs do not
 /// differ by it. It goes one round further now and then, until it leaves the loop.
 final class BusyLoop {
-    private static final byte PUSH_FLAGS = (byte) 0x9c;
     private static final int NEAR = 16;
 
     /// What has not gone round twice by then is taken for work.
@@ -58,19 +58,13 @@ final class BusyLoop {
         mostInstructions = 4 * rounds.length() + 128;
     }
 
-    /// Whether a stopped thread is near the instruction `pause`, by which loops tell the processor that they wait.
+    /// Whether a stopped thread is near an instruction such as `pause`, by which loops tell the processor that they wait.
     static boolean pauses(LinuxThread thread) {
         long next = Registers.get(thread.hostTid, Registers.NEXT_INSTRUCTION);
         long page = next & -SharedMemory.PAGE;
         long from = Math.max(page, next - NEAR);
         long to = Math.min(page + SharedMemory.PAGE, next + NEAR);
-        byte[] code = thread.memory().bytes(from, (int) (to - from));
-        for (int at = 1; at < code.length; at++) {
-            if (code[at - 1] == (byte) 0xf3 && code[at] == (byte) 0x90) {
-                return true;
-            }
-        }
-        return false;
+        return InstructionSet.CURRENT.hasPause(thread.memory().bytes(from, (int) (to - from)));
     }
 
     /// Looks whether a thread that the [Ptrace] has stopped goes round.
@@ -118,14 +112,12 @@ final class BusyLoop {
         return nanos;
     }
 
-    /// The registers of a stopped thread; null if it must be let go here: a system call comes next, or an instruction that would keep the mark
-    /// of being stepped.
+    /// The registers of a stopped thread; null if it must be let go here, such as before a system call.
     private static byte @Nullable [] registers(LinuxThread thread) {
-        byte[] code =
-                thread.memory().bytes(Registers.get(thread.hostTid, Registers.NEXT_INSTRUCTION), 2);
-        boolean isCall = code[0] == 0x0f && code[1] == 0x05;
-        boolean keepsFlags = code[0] == PUSH_FLAGS || code[1] == PUSH_FLAGS;
-        return isCall || keepsFlags ? null : Registers.all(thread.hostTid);
+        long next = Registers.get(thread.hostTid, Registers.NEXT_INSTRUCTION);
+        return InstructionSet.CURRENT.canStep(thread.memory(), next)
+                ? Registers.all(thread.hostTid)
+                : null;
     }
 
     private static byte @Nullable [] next(LinuxThread thread) {

@@ -149,7 +149,7 @@ final class Handover {
         }
         boolean isInLoop =
                 Ptrace.stoppedAtEvent()
-                        && Registers.get(thread.hostTid, Registers.CALL) < 0
+                        && !Registers.isInCall(thread.hostTid)
                         && (watchdog.isLong() || BusyLoop.pauses(thread));
         BusyLoop loop = isInLoop ? BusyLoop.of(thread, watchdog.mayHoldCountingLoop()) : null;
         if (loop == null) {

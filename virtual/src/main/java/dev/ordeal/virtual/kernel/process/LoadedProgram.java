@@ -1,11 +1,13 @@
 package dev.ordeal.virtual.kernel.process;
 
+import static dev.ordeal.virtual.kernel.abi.Auxv.AT_NULL;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
 
 import dev.ordeal.virtual.kernel.host.HostFiles;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Registers;
+import dev.ordeal.virtual.kernel.patch.Tracee;
 import dev.ordeal.virtual.world.Equipment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -84,7 +86,7 @@ final class LoadedProgram implements Equipment.Loaded {
     private void insert(List<String> options) {
         long table = Registers.get(process.hostPid, Registers.STACK_POINTER);
         long count = process.memory.i64(table);
-        int size = (int) (end(table + WORD * (count + 2)) - table);
+        int size = (int) (endOfTable() - table);
         byte[] texts = (String.join("\0", options) + "\0").getBytes(StandardCharsets.UTF_8);
         long moved = (table - WORD * (long) options.size() - texts.length) & -16;
         byte[] old = process.memory.bytes(table, size);
@@ -105,14 +107,10 @@ final class LoadedProgram implements Equipment.Loaded {
         Registers.set(process.hostPid, Registers.STACK_POINTER, moved);
     }
 
-    /// The addresses of the environment end with a zero, and so do the pairs of the auxiliary vector after them.
-    private long end(long environment) {
-        long at = environment;
-        while (process.memory.i64(at) != 0) {
-            at += WORD;
-        }
-        at += WORD;
-        while (process.memory.i64(at) != 0) {
+    /// The auxiliary vector has pairs of words.
+    private long endOfTable() {
+        long at = new Tracee(process.hostPid, process.hostPid).auxvAddress();
+        while (process.memory.i64(at) != AT_NULL) {
             at += 2 * WORD;
         }
         return at + 2 * WORD;

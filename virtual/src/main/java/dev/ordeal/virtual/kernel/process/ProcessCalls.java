@@ -13,6 +13,7 @@ import static dev.ordeal.virtual.kernel.abi.Wait.P_PGID;
 import static dev.ordeal.virtual.kernel.abi.Wait.P_PID;
 import static dev.ordeal.virtual.kernel.abi.Wait.WNOHANG;
 
+import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.abi.Result;
 
 /// Starting and ending threads and processes, and waiting for children.
@@ -24,7 +25,10 @@ public final class ProcessCalls {
         this.program = program;
     }
 
-    public Result clone(LinuxThread thread, long flags, long stack, long parentTid, long childTid) {
+    /// On x86-64 `child_tid` comes before `tls`, and on arm64 after it.
+    public Result clone(
+            LinuxThread thread, long flags, long stack, long parentTid, long fourth, long fifth) {
+        long childTid = Architecture.CURRENT == Architecture.ARM64 ? fifth : fourth;
         return thread.resumeBy(() -> program.lifecycle().fork(thread, flags, childTid));
     }
 

@@ -3,7 +3,7 @@ package dev.ordeal.virtual.kernel.process;
 import dev.ordeal.virtual.kernel.host.Scratch;
 import dev.ordeal.virtual.kernel.host.SharedMemory;
 
-/// The time as programs read it without a system call, by `clock.S`. Each look moves it by about a microsecond, as the work between two looks
+/// The time as programs read it without a system call, by `clock-MACHINE.S`. Each look moves it by about a microsecond, as the work between two looks
 /// does on a real machine. A clock that stood still would hold up programs that do more and more until it has moved.
 final class SharedClock {
     // In the [SharedMemory]

@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel.process;
 
+import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
 import dev.ordeal.virtual.kernel.host.Registers;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param first an argument of the call, as is `second`: the program expects to find them in their registers afterwards
 record WaitMask(long address, int call, long first, long second) {
-    private static final int CALL_BYTES = 2;
+    private static final int CALL_BYTES = Architecture.pick(2, 4);
 
     /// That of a thread's call; null if it has none.
     static @Nullable WaitMask of(LinuxThread thread) {
@@ -29,7 +30,7 @@ record WaitMask(long address, int call, long first, long second) {
         thread.holdAfterAnswer(() -> {
             Registers.set(
                     thread.hostTid, Registers.NEXT_INSTRUCTION, thread.returnsTo - CALL_BYTES);
-            Registers.set(thread.hostTid, Registers.ANSWER, SystemCall.RT_SIGSUSPEND.number);
+            Registers.set(thread.hostTid, Registers.NEXT_CALL, SystemCall.RT_SIGSUSPEND.number);
             Registers.set(thread.hostTid, Registers.FIRST_ARGUMENT, address);
             Registers.set(thread.hostTid, Registers.SECOND_ARGUMENT, Long.BYTES);
         });
@@ -39,7 +40,7 @@ record WaitMask(long address, int call, long first, long second) {
     void resume(LinuxThread thread) {
         thread.suspendedBy = null;
         thread.holdAfterAnswer(() -> {
-            Registers.set(thread.hostTid, Registers.CALL, call);
+            Registers.set(thread.hostTid, Registers.RESTARTED_CALL, call);
             Registers.set(thread.hostTid, Registers.FIRST_ARGUMENT, first);
             Registers.set(thread.hostTid, Registers.SECOND_ARGUMENT, second);
         });
