@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 public final class Folders {
     private static final byte[] HOLE = new byte[1 << 16];
 
+    /// Only holes make a file so large, and to read them could take hours.
+    private static final long HUGE_BYTES = 1L << 30;
+
     private Folders() {}
 
     public static long size(Path folder) {
@@ -66,6 +69,9 @@ public final class Folders {
 
     /// Blocks of zeros take no room in the copy, and little time: many programs reserve room for their logs.
     private static void copy(Path from, Path to) throws IOException {
+        if (Files.size(from) > HUGE_BYTES && copyWithCp(from, to)) {
+            return;
+        }
         try (InputStream in = Files.newInputStream(from);
                 RandomAccessFile out = new RandomAccessFile(to.toFile(), "rw")) {
             byte[] block = new byte[HOLE.length];
@@ -78,6 +84,22 @@ public final class Folders {
                 }
             }
             out.setLength(at);
+        }
+    }
+
+    /// GNU's `cp` skips holes by `SEEK_DATA`, which Java lacks.
+    private static boolean copyWithCp(Path from, Path to) {
+        ProcessBuilder cp =
+                new ProcessBuilder("cp", "--sparse=always", "--", from.toString(), to.toString());
+        try {
+            return cp.redirectError(ProcessBuilder.Redirect.DISCARD)
+                            .start()
+                            .onExit()
+                            .join()
+                            .exitValue()
+                    == 0;
+        } catch (IOException notInstalled) {
+            return false;
         }
     }
 

@@ -6,6 +6,8 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FoldersTest {
@@ -32,5 +34,23 @@ final class FoldersTest {
         assertThat(to.resolve("log")).hasBinaryContent(expected);
         assertThat(to.resolve("other")).hasContent("stays");
         assertThat(folder.resolve("from")).doesNotExist();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aHoleOfTerabytesIsNotRead() throws Exception {
+        long offset = 8L << 40;
+        try (RandomAccessFile sparse =
+                new RandomAccessFile(folder.resolve("from").toFile(), "rw")) {
+            sparse.seek(offset);
+            sparse.write('x');
+        }
+
+        Folders.move(folder.resolve("from"), folder.resolve("to"));
+
+        try (RandomAccessFile copy = new RandomAccessFile(folder.resolve("to").toFile(), "r")) {
+            copy.seek(offset);
+            assertThat(copy.readLine()).isEqualTo("x");
+        }
     }
 }
