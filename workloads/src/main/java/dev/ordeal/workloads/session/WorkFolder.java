@@ -63,9 +63,26 @@ record WorkFolder(Path path, FileChannel lock) implements AutoCloseable {
     }
 
     private static Path parent() throws IOException {
-        return Files.isWritable(MEMORY) && Files.getFileStore(MEMORY).getUsableSpace() > ROOM_BYTES
-                ? MEMORY
-                : Path.of(System.getProperty("java.io.tmpdir"));
+        if (Files.isWritable(MEMORY)
+                && Files.getFileStore(MEMORY).getUsableSpace() > ROOM_BYTES
+                && allowsPrograms(MEMORY)) {
+            return MEMORY;
+        }
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        Path home = Path.of(System.getProperty("user.home"));
+        return allowsPrograms(temporary) || !Files.isWritable(home)
+                ? temporary
+                : Files.createDirectories(home.resolve(".cache/ordeal"));
+    }
+
+    /// Nodes unpack libraries and load them, which a mount with `noexec` forbids.
+    private static boolean allowsPrograms(Path directory) throws IOException {
+        Path probe = Files.createTempFile(directory, "ordeal", ".probe");
+        try {
+            return probe.toFile().setExecutable(true) && Files.isExecutable(probe);
+        } finally {
+            Files.delete(probe);
+        }
     }
 
     @Override

@@ -80,7 +80,7 @@ final class FileView {
         status.putLong(Stat.ST_DEV, 1).putLong(Stat.ST_INO, number(inode, origin));
         if (origin.isSimulated) {
             int mode = status.getInt(Stat.ST_MODE);
-            status.putInt(Stat.ST_NLINK, links(mode, status.getInt(Stat.ST_NLINK), origin));
+            status.putInt(Stat.ST_NLINK, links(mode, status.getInt(Stat.ST_NLINK)));
             status.putInt(Stat.ST_BLKSIZE, BLOCK_BYTES);
             putSize(status, mode, Stat.ST_SIZE, Stat.ST_BLOCKS);
         }
@@ -114,7 +114,7 @@ final class FileView {
         status.putInt(Statx.STX_DEV_MAJOR, 0).putInt(Statx.STX_DEV_MINOR, 1);
         if (origin.isSimulated) {
             int mode = status.getShort(Statx.STX_MODE);
-            status.putInt(Statx.STX_NLINK, links(mode, status.getInt(Statx.STX_NLINK), origin));
+            status.putInt(Statx.STX_NLINK, links(mode, status.getInt(Statx.STX_NLINK)));
             status.putInt(Statx.STX_BLKSIZE, BLOCK_BYTES);
             putSize(status, mode, Statx.STX_SIZE, Statx.STX_BLOCKS);
         }
@@ -127,9 +127,9 @@ final class FileView {
         return OK;
     }
 
-    /// Those of `/proc` count the processes of the real machine.
-    private static int links(int mode, int real, Origin origin) {
-        return (mode & S_IFMT) == S_IFDIR && Paths.isKernels(origin.path) ? 1 : real;
+    /// Those of a directory differ between file systems, and in `/proc` they count real processes. 1 means that they are not counted.
+    private static int links(int mode, int real) {
+        return (mode & S_IFMT) == S_IFDIR ? 1 : real;
     }
 
     /// The size of a directory and the room that a file takes differ between real file systems, and with the moment at which they write.
