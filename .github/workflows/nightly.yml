@@ -31,6 +31,7 @@ jobs:
           path: results
           key: ${{ matrix.suite }}-${{ github.run_id }}
           restore-keys: ${{ matrix.suite }}-
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/install etcd faketime
       - run: ./ordeal nightly suites/${{ matrix.suite }}.yaml
         # A bug that a board misses is a finding about Ordeal, and the summary has it.

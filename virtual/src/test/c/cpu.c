@@ -1,0 +1,47 @@
+// Prints what reaches a program from the processor itself, after it has waited for another thread without a system call.
+#include <pthread.h>
+#include <stdio.h>
+#include <sys/auxv.h>
+#include <unistd.h>
+
+#ifdef __aarch64__
+#pragma GCC target("+rng")
+#include <arm_acle.h>
+#define PAUSE "yield"
+
+static unsigned long counter(void) {
+  unsigned long value;
+  __asm__ volatile("mrs %0, cntvct_el0" : "=r"(value));
+  return value;
+}
+
+static int has_random_numbers(void) {
+  unsigned long value;
+  return (getauxval(AT_HWCAP2) & HWCAP2_RNG) || __rndr(&value) == 0;
+}
+#else
+#define PAUSE "pause"
+
+static unsigned long counter(void) { return __builtin_ia32_rdtsc(); }
+
+static int has_random_numbers(void) {
+  int rdrand;
+  __asm__ volatile("mov $1, %%eax; cpuid; and $0x40000000, %%ecx" : "=c"(rdrand) : : "eax", "ebx", "edx");
+  return rdrand != 0;
+}
+#endif
+
+static volatile int is_done;
+
+static void *finish_later(void *unused) {
+  usleep(10000);
+  is_done = 1;
+  return unused;
+}
+
+int main(void) {
+  pthread_t other;
+  pthread_create(&other, 0, finish_later, 0);
+  while (!is_done) __asm__ volatile(PAUSE);
+  printf("counter %lu, random numbers %d\n", counter(), has_random_numbers());
+}
