@@ -39,6 +39,17 @@ public final class LinuxCluster {
         return Trial.WHY_NOT;
     }
 
+    /// Makes sure that this machine can run such a cluster.
+    ///
+    /// @throws ClusterException with what helps, if it cannot
+    public static void requireMachine() {
+        OptionalLibraries.VIRTUAL_TIME.require();
+        Optional<String> obstacle = Requirements.mayTry() ? whyNot() : Requirements.whyNot();
+        if (obstacle.isPresent()) {
+            throw new ClusterException(obstacle.get());
+        }
+    }
+
     /// It starts a process, so it is made once, and only if somebody asks.
     private static final class Trial {
         static final Optional<String> WHY_NOT = Requirements.whyNotWhenTried();
@@ -48,11 +59,7 @@ public final class LinuxCluster {
     ///
     /// @throws ClusterException if this machine cannot run programs in virtual time
     public static List<String> options(ClusterSpec spec) {
-        OptionalLibraries.VIRTUAL_TIME.require();
-        Optional<String> obstacle = Requirements.mayTry() ? whyNot() : Requirements.whyNot();
-        obstacle.ifPresent(why -> {
-            throw new ClusterException(why);
-        });
+        requireMachine();
         // In virtual time there is no way to the outside.
         LiveCluster.download(spec.system());
         return List.of("--enable-native-access=ALL-UNNAMED");

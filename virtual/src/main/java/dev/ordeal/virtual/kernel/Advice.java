@@ -25,6 +25,8 @@ record Advice(UnaryOperator<String> files, Predicate<String> exists) {
     private static final String DOCKER = "start the container with " + DOCKER_OPTIONS;
     private static final String KUBERNETES =
             "give the container a securityContext with runAsUser 0, the capabilities SYS_ADMIN, NET_ADMIN and SYS_PTRACE, and seccompProfile and appArmorProfile of the type Unconfined";
+    private static final String UBUNTU =
+            "on Ubuntu, call sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0";
     private static final String WSL =
             "another seccomp listener is in the way; in WSL 2, write networkingMode=NAT into .wslconfig and call wsl --shutdown";
 
@@ -68,19 +70,14 @@ record Advice(UnaryOperator<String> files, Predicate<String> exists) {
                         .map(each -> each.name + "=" + each.cure)
                         .toList();
         String sysctl = "sudo sysctl -w " + String.join(" ", settings);
-        if (exists.test("/.dockerenv") || exists.test("/run/.containerenv")) {
-            return settings.isEmpty() ? DOCKER : DOCKER + ", and on its host call " + sysctl;
-        }
+        boolean isContainer = exists.test("/.dockerenv") || exists.test("/run/.containerenv");
         if (!settings.isEmpty()) {
-            return sysctl;
+            return isContainer ? DOCKER + ", and on its host call " + sysctl : sysctl;
         }
-        // Nothing tells what confines this process. AppArmor answers with EACCES, seccomp with
-        // EPERM.
-        String containers = "in Docker, " + DOCKER + "; in Kubernetes, " + KUBERNETES;
-        return failure.errno == EACCES
-                ? "on Ubuntu, call sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0; "
-                        + containers
-                : containers;
+        String containers =
+                isContainer ? DOCKER : "in Docker, " + DOCKER + "; in Kubernetes, " + KUBERNETES;
+        // AppArmor answers with EACCES, and its setting may be unreadable.
+        return failure.errno == EACCES ? UBUNTU + "; " + containers : containers;
     }
 
     private boolean isInTheWay(Sysctl sysctl) {

@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.jvm.ChangedFiles;
+import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.nemesis.sim.VirtualTime;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -23,8 +24,8 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.plan.PlanJson;
-import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Runner;
 import dev.ordeal.workloads.sim.Simulation;
@@ -278,6 +279,9 @@ public final class Session {
 
     /// The run happens in another process, whose clock starts at zero.
     private void carryOutInJvm(Adaptation adaptation) {
+        if (scenario.spec().cluster() != ClusterKind.JVM) {
+            LinuxCluster.requireMachine(); // Before there is a record: no seed is to blame.
+        }
         directory.write(facts(scenario.spec(), 0));
         Scenario possible;
         try (Cluster never = cluster(new EventLoop())) {
