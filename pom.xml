@@ -157,11 +157,6 @@
       </dependency>
       <dependency>
         <groupId>dev.ordeal</groupId>
-        <artifactId>ordeal-formats</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-virtual</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -11,7 +11,7 @@
 
   <artifactId>ordeal-formats</artifactId>
   <name>Ordeal: formats</name>
-  <description>Reads the histories of other tools: Jepsen, Porcupine, etcd's tests, TiPocket, and tables.</description>
+  <description>Empty, for builds that name it: ordeal-checker has the formats.</description>
 
   <properties>
     <ordeal.module>dev.ordeal.formats</ordeal.module>
@@ -21,10 +21,6 @@
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-checker</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -23,12 +23,6 @@
       <artifactId>ordeal-checker</artifactId>
     </dependency>
     <dependency>
-      <!-- Histories of other tools. -->
-      <groupId>dev.ordeal</groupId>
-      <artifactId>ordeal-formats</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-nemesis</artifactId>
     </dependency>

@@ -21,10 +21,6 @@
     <dependency>
       <!-- First in the class path: ordeal check opens one jar after the other until it finds the formats. -->
       <groupId>dev.ordeal</groupId>
-      <artifactId>ordeal-formats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-checker</artifactId>
     </dependency>
     <dependency>

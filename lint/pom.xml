@@ -132,8 +132,6 @@
                 <root>${project.basedir}/../virtual/src/test/java</root>
                 <root>${project.basedir}/../node/src/main/java</root>
                 <root>${project.basedir}/../node/src/test/java</root>
-                <root>${project.basedir}/../formats/src/main/java</root>
-                <root>${project.basedir}/../formats/src/test/java</root>
                 <root>${project.basedir}/../nemesis/src/main/java</root>
                 <root>${project.basedir}/../nemesis/src/test/java</root>
                 <root>${project.basedir}/../systems/src/main/java</root>

@@ -29,12 +29,6 @@
       <artifactId>ordeal-checker</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <!-- For the corpus of recorded histories. -->
-      <groupId>dev.ordeal</groupId>
-      <artifactId>ordeal-formats</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

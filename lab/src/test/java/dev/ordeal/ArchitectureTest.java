@@ -148,6 +148,9 @@ final class ArchitectureTest {
         if (!type.getPackageName().startsWith("dev.ordeal")) {
             return "";
         }
+        if (type.getPackageName().equals("dev.ordeal.formats")) {
+            return "formats"; // A layer of its own in the jar of the judge.
+        }
         JavaClass one = type.getBaseComponentType();
         Matcher place = PLACE.matcher(one.getSource().orElseThrow().getUri().toString());
         assertThat(place.find()).as(type.getName()).isTrue();
