@@ -3,7 +3,7 @@ package dev.ordeal.checker.history;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// Stands for the format with this name in `ordeal-formats`, so that the constants of [Formats] exist without that jar.
+/// Stands for the format with this name in `dev.ordeal.formats`, which the judge does not import.
 record ForeignFormat(String name) implements HistoryFormat {
     private HistoryFormat implementation() {
         for (HistoryFormat format : Formats.FOREIGN.formats()) {
@@ -11,8 +11,7 @@ record ForeignFormat(String name) implements HistoryFormat {
                 return format;
             }
         }
-        throw new HistoryFormatException(
-                "the format %s is in another jar: %s".formatted(name, NoForeignFormats.ADVICE));
+        throw new IllegalStateException("there is no format " + name);
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
-/// The list of formats of histories. All but [#JSONL] need `dev.ordeal:ordeal-formats` on the class path.
+/// The list of formats of histories.
 public final class Formats {
     /// One JSON object in each line, as our own runs write it.
     public static final HistoryFormat JSONL = new JsonlFormat("jsonl");
@@ -37,7 +37,9 @@ public final class Formats {
     static final ForeignFormats FOREIGN =
             ServiceLoader.load(ForeignFormats.class, new FirstJarLoader())
                     .findFirst()
-                    .orElseGet(NoForeignFormats::new);
+                    .orElseThrow(() ->
+                            new IllegalStateException(
+                                    "META-INF/services of ordeal-checker is missing: keep it when you repack the jar"));
 
     private static final List<HistoryFormat> CONSTANTS =
             List.of(

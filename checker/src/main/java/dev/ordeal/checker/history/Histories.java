@@ -117,19 +117,13 @@ public final class Histories {
                     "is binary and no history: unpack it if it is compressed");
         }
         Beginning beginning = Beginning.of(head);
-        boolean needsAnotherJar =
-                Formats.FOREIGN instanceof NoForeignFormats && !NoForeignFormats.isOurs(beginning);
+
         for (HistoryFormat format : Formats.all()) {
-            if (format.recognizes(beginning)
-                    && !(needsAnotherJar && format.equals(Formats.JSONL))) {
+            if (format.recognizes(beginning)) {
                 return format;
             }
         }
-        if (Formats.FOREIGN instanceof NoForeignFormats) {
-            throw new HistoryFormatException(
-                    "is not in Ordeal's own format (jsonl): for those of Jepsen, Porcupine, etcd and TiPocket, and for tables, "
-                            + NoForeignFormats.ADVICE);
-        }
+
         throw new HistoryFormatException(
                 1,
                 TABLE.matcher(beginning.firstLine()).matches()
