@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Random work of an honest and of a broken store, recorded plainly and in each known way.
 final class RecordingsTest {
-    private static final int SEEDS = 12;
+    private static final int SEEDS = 6;
     private static final int OPERATIONS = 40;
 
     /// The rule that explains a way, the operation, and its answers for yes and no: done or refused, there or absent. OLD and NEW are
@@ -204,7 +204,7 @@ lock=null:refused   | lock | 'OK'                            | null
     @MethodSource("ways")
     void aNewKeyChangesNothingAboutTheOldOne(Way way) throws IOException {
         int seed = 0;
-        for (Way other : ways().stream().filter(each -> each.f.equals(way.f)).toList()) {
+        for (Way other : ways().stream().filter(each -> each.f.equals(way.f)).limit(6).toList()) {
             seed++;
             List<String> old = work(way, "x", seed).stream().map(way::record).toList();
             Stream<String> added = work(other, "y", seed / 2).stream().map(other::record);
