@@ -15,14 +15,17 @@ final class NoSyscallWatchdog {
     private static final int MOST_SECONDS = 120;
     private static final int MOST_COUNTING_SPINS = 20;
 
+    /// The most work of a thread that a close look has taken. Under emulation, stepping takes many seconds.
+    private static long dearestLook;
+
     private final LinuxThread thread;
-    private final long workedBefore;
+    private long workedBefore;
     private final long ownCodeBefore;
     private long worked;
     private long waited;
 
     private long nextLook;
-    private long suspectAt = SECOND;
+    private long suspectAt = Math.max(SECOND, 4 * dearestLook);
 
     private int toldSeconds;
 
@@ -67,9 +70,14 @@ final class NoSyscallWatchdog {
 
     /// It was looked at, and does not spin.
     void postponeLook() {
+        // Being stepped is no work of its own. Otherwise each look could be the reason for the
+        // next.
+        long look = thread.workedNanos() - workedBefore - worked;
+        workedBefore += look;
+        dearestLook = Math.max(dearestLook, look);
         nextLook = worked + Math.min(worked, SECOND);
         if (isLong()) {
-            suspectAt = worked + 5 * SECOND;
+            suspectAt = worked + Math.max(5 * SECOND, 4 * dearestLook);
         }
     }
 }
