@@ -38,12 +38,12 @@ public final class AioCalls {
             ctx += Integer.BYTES;
         }
         thread.memory().putLongs(ctxp, ctx);
-        thread.process.aioContexts.put(ctx, new AioContext(nrEvents));
+        thread.process.aioContexts.put(ctx, new AioQueue(nrEvents));
         return OK;
     }
 
     public Result io_destroy(LinuxThread thread, long ctx) {
-        if (!(thread.process.aioContexts.get(ctx) instanceof AioContext context)) {
+        if (!(thread.process.aioContexts.get(ctx) instanceof AioQueue context)) {
             return EINVAL;
         }
         if (!context.isIdle()) {
@@ -57,7 +57,7 @@ public final class AioCalls {
     }
 
     public Result io_submit(LinuxThread thread, long ctx, long nr, long iocbpp) {
-        if (!(thread.process.aioContexts.get(ctx) instanceof AioContext context)) {
+        if (!(thread.process.aioContexts.get(ctx) instanceof AioQueue context)) {
             return EINVAL;
         }
         for (; thread.transferred < nr; thread.transferred++) {
@@ -75,7 +75,7 @@ public final class AioCalls {
 
     public Result io_getevents(
             LinuxThread thread, long ctx, long minNr, long nr, long events, long timeout) {
-        if (!(thread.process.aioContexts.get(ctx) instanceof AioContext context)) {
+        if (!(thread.process.aioContexts.get(ctx) instanceof AioQueue context)) {
             return EINVAL;
         }
         if (minNr < 0 || minNr > nr) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The requests of one `io_setup`: those that are underway, and the events of those that are complete.
-final class AioContext extends FileDescription {
+final class AioQueue extends FileDescription {
     private record Event(long data, long iocb, long result) {}
 
     private final int capacity;
@@ -19,7 +19,7 @@ final class AioContext extends FileDescription {
     private final ArrayDeque<Event> events = new ArrayDeque<>();
 
     /// @param wanted Linux gives more room than that
-    AioContext(int wanted) {
+    AioQueue(int wanted) {
         capacity = Math.max(128, 2 * wanted);
     }
 
