@@ -326,6 +326,9 @@ public final class DiskFile {
                 writing.write(
                         block.getValue(), 0, Math.clamp(safe - start, 0, block.getValue().length));
             }
+            if (replacesAnother && cuts.isEmpty() && kept > 0 && strictness.random.nextInt(3) > 0) {
+                return; // Its bytes went before the rename, as on ext4.
+            }
             for (Map.Entry<Long, byte[]> block : before.entrySet()) {
                 long start = block.getKey() * BLOCK;
                 int size = (int) Math.min(block.getValue().length, safe - start);

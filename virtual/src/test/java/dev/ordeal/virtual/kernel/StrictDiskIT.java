@@ -98,6 +98,18 @@ final class StrictDiskIT {
         assertThat(left).containsExactly("old", "old00", "olda", "oldab");
     }
 
+    @Test
+    void aFileThatWasRenamedWithoutAnFsyncMayAlsoBeWhole() throws Exception {
+        shell("for i in $(seq 30); do : > $i; printf new > n; mv n $i; done; sync .");
+        disk.losePower(0.1);
+
+        Set<String> left = new TreeSet<>();
+        for (int i = 1; i <= 30; i++) {
+            left.add(content("" + i));
+        }
+        assertThat(left).containsExactly("", "000", "new");
+    }
+
     private void failAnFsync() throws Exception {
         disk.failing(true);
         python(
