@@ -114,7 +114,12 @@ record AdminPort(Address address, Path token) {
                 HttpRequest.newBuilder(URI.create("http://" + address + pathAndQuery))
                         .method(method, HttpRequest.BodyPublishers.noBody());
         if (Files.exists(token)) {
-            request.header("Authorization", "Bearer " + Files.readString(token).strip());
+            String secret = Files.readString(token).strip();
+            // A power failure can leave zeros there, until the node starts again.
+            if (secret.chars().anyMatch(Character::isISOControl)) {
+                throw new IOException("the node has not written its token yet");
+            }
+            request.header("Authorization", "Bearer " + secret);
         }
         return Http.send(request, HttpResponse.BodyHandlers.ofString(), timeout);
     }
