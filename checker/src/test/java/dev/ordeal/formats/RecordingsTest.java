@@ -15,11 +15,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Random work of an honest and of a broken store, recorded plainly and in each known way.
+@Tag("landing")
 final class RecordingsTest {
     private static final int SEEDS = 6;
     private static final int OPERATIONS = 40;
