@@ -35,15 +35,22 @@ record DoubtfulAnswers(
             return finding.with(new Verdict.Undecided(String.join("; ", unclear)));
         }
         List<SecondReading> strong =
-                history.doubts().readings().stream()
-                        .filter(reading -> reading.weight() == Weight.STRONG)
-                        .toList();
+                history.doubts().readings().stream().filter(this::doubtsAValidHistory).toList();
         if (!strong.isEmpty()
                 && check.apply(history.doubts().under(strong), bounds).verdict()
                         instanceof Verdict.Violated violated) {
             return finding.with(undecided(strong, defaults(), rules(strong), violated));
         }
         return finding;
+    }
+
+    private boolean doubtsAValidHistory(SecondReading reading) {
+        return switch (reading.weight()) {
+            case WEAK, USUAL -> false;
+            case STRONG -> true;
+            case STRONG_IF_FREE ->
+                    FreeLocks.wereRefused(history, history.doubts().under(List.of(reading)));
+        };
     }
 
     private Verdict unlessExplained(Verdict.Violated violated) {

@@ -1,5 +1,7 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.answers.Status;
+import dev.ordeal.checker.history.FieldNames;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Values;
@@ -59,7 +61,11 @@ final class WatchRevisions {
 
     /// The start revision of a watch; 0 if it has none.
     private long start(int watch) {
-        return history.argument(watch) instanceof Long revision ? Math.max(0, revision) : 0;
+        Object from = history.argument(watch);
+        if (from instanceof Map<?, ?> request) {
+            from = new FieldNames().first(FieldNames.plain(request), "(start|from)?rev(ision)?");
+        }
+        return Status.bare(from) instanceof Long revision ? Math.max(0, revision) : 0;
     }
 
     private void collect() {

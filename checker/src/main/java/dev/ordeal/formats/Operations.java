@@ -41,7 +41,7 @@ final class Operations {
 
     private static final String NEW = "new(value)?|to|desired|arg2";
     private static final String LOCKS = "acquire|lock";
-    private static final String TOKEN = "token|fence|fencingtoken";
+    private static final String START_REVISION = "(start|from)rev(ision)?";
     private static final String TRANSFER = "from|to|amount";
     private static final String VERSION = "ver(sion)?";
     private static final String VALUE = "val(ue)?|v|arg(ument)?|arg1|body|payload|steps|ops|mops";
@@ -55,7 +55,18 @@ final class Operations {
     /// The fields that say what was asked and answered.
     static final String CONTENT =
             String.join(
-                    "|", F, COMMAND, KEY, VALUE, EXPECTED, NEW, TOKEN, TRANSFER, INPUT, OUTPUT,
+                    "|",
+                    F,
+                    COMMAND,
+                    KEY,
+                    VALUE,
+                    EXPECTED,
+                    NEW,
+                    Fields.TOKEN,
+                    START_REVISION,
+                    TRANSFER,
+                    INPUT,
+                    OUTPUT,
                     ROWS);
 
     private final FieldNames fieldNames = new FieldNames();
@@ -66,6 +77,9 @@ final class Operations {
 
     /// Whether a value and its version are one, as in [dev.ordeal.checker.model.VersionedPut].
     private final boolean versioned;
+
+    /// Whether the model judges the revisions of changes.
+    private final boolean watched;
 
     /// Whether a `put` names a version.
     private boolean conditional;
@@ -78,6 +92,7 @@ final class Operations {
     Operations(Import how) {
         this.names = new OperationNames(how);
         this.versioned = how.model().equals("versioned-put");
+        this.watched = how.model().equals("watch");
         this.vocabulary = how.vocabulary();
         this.rules = new OperationNames(how).rules(how.answers());
     }
@@ -159,7 +174,9 @@ final class Operations {
         }
 
         // The value of a watch is the revision from which it watches.
-        if (vocabulary.denial(f) == Denial.NOTHING && !f.equals("watch")) {
+        if (f.equals("watch")) {
+            value = value == null ? fieldNames.first(asked, START_REVISION) : value;
+        } else if (vocabulary.denial(f) == Denial.NOTHING) {
             value = null;
         }
         return new Request(f, fieldNames.first(asked, KEY), withVersion(value, asked));
@@ -298,12 +315,16 @@ final class Operations {
     private Result beside(Map<String, @Nullable Object> fields, Request request) {
         Map<String, @Nullable Object> rows = new LinkedHashMap<>(fields);
         rows.keySet().removeIf(name -> !fieldNames.matches(name, ROWS));
-        Object token = fieldNames.first(fields, TOKEN);
+        Object token = fieldNames.first(fields, Fields.TOKEN);
         if (request.f.equals("txn")) {
             return new Result.Value(request.value);
         }
         if (fieldNames.matches(request.f, LOCKS) && token != null) {
             return new Result.Value(Map.of("token", token));
+        }
+        Object revision = watched ? fieldNames.first(fields, Fields.REVISION) : null;
+        if (revision != null && vocabulary.denial(request.f) != Denial.NOTHING) {
+            rows.put("revision", revision);
         }
         Object value = request.value == null ? fieldNames.first(fields, VALUE) : null;
         if (value != null && !fieldNames.has(fields, OUTPUT)) {
@@ -357,6 +378,9 @@ final class Operations {
                 .filter(field ->
                         field.getValue() != null
                                 && !known(field, used)
+                                && !(watched
+                                        && fieldNames.matches(field.getKey(), Fields.REVISION)
+                                        && fieldNames.first(fields, OUTPUT) == null)
                                 && rules.values().stream()
                                         .noneMatch(own -> own.names(field.getKey())))
                 .forEach(field -> unused.add(field.getKey()));

@@ -72,6 +72,23 @@ final class AnswersTest {
     }
 
     @Test
+    void revisionsMayBeColumnsOfTheirOwn() throws IOException {
+        String text =
+                """
+                client,op,key,call,ret,value,result,revision,start_revision
+                a,put,x,10,15,u,,71,
+                a,put,x,20,25,v,,75,
+                b,watch,x,30,35,,"[""v""]",,
+                """
+                        .strip();
+        String check = "linearizable watch";
+        assertThat(Recorded.judge(read(text + "72\n", check), check).verdict().label())
+                .isEqualTo("valid");
+        assertThat(Recorded.judge(read(text + "71\n", check), check).verdict().sentence())
+                .contains("skipped");
+    }
+
+    @Test
     void anUnknownAnswerIsNamedWithItsLine() throws IOException {
         List<String> files = Recorded.files(List.of("a put 1", "a cas [1,2] > 'lost'"));
         List<String> lines = List.of("line 4: ", "line 2: ", "line 3: ");

@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -114,8 +115,23 @@ public final class AnswerTable {
                 && !shapes.contains(Shape.OTHER_NUMBER);
     }
 
-    public boolean mayBeARevision(long answer) {
-        return Shape.of(answer) == Shape.OTHER_NUMBER && !rules.convention.equals("ignored");
+    /// The revision that a change answered, for a model that judges them.
+    public OptionalLong revision(Request request, @Nullable Object answer) {
+        if (answer instanceof Map<?, ?> map && Fields.of(map).revision() instanceof Long number) {
+            return OptionalLong.of(number);
+        }
+        if (!(Status.bare(answer) instanceof Long number)
+                || Shape.of(number) != Shape.OTHER_NUMBER
+                || rules.convention.equals("ignored")) {
+            return OptionalLong.empty();
+        }
+        if (request.isValue(answer) || request.isValue(number)) {
+            if (row != Row.WRITE || number.equals(Status.bare(request.argument()))) {
+                return OptionalLong.empty();
+            }
+            shapes.add(Shape.REVISION_OR_VALUE);
+        }
+        return OptionalLong.of(number);
     }
 
     /// The options that could explain an unclear answer.
@@ -165,7 +181,7 @@ public final class AnswerTable {
     }
 
     private Meaning changed(Request request, @Nullable Object recorded) {
-        Object answer = recorded instanceof String text ? Status.bare(text) : recorded;
+        Object answer = Status.bare(recorded);
         if (row == Row.OWN) {
             return new Value(recorded);
         }

@@ -20,6 +20,8 @@ public record Fields(Map<String, @Nullable Object> all) {
     public static final String CHANGED =
             "rowcount|(rows|num)(affected|changed|deleted|updated)|affected(rows)?|changes|(deleted|matched|upserted|inserted)(count)?|updated|removed|existed";
 
+    public static final String TOKEN = "token|fence|fencingtoken";
+
     public static final String REVISION = "(mod)?rev(ision)?|ver(sion)?";
 
     private static final String ERROR =
@@ -32,7 +34,7 @@ public record Fields(Map<String, @Nullable Object> all) {
     /// Clients of HTTP write 0 where no response came. For gRPC, 0 is success.
     private static final String HTTP = "http(status)?code|httpstatus|responsecode";
 
-    private static final String ANY_CODE = "status(code)?|code";
+    static final String ANY_CODE = "status(code)?|code";
     private static final String CODE = ANY_CODE + "|outcome|grpc(status|code)|" + HTTP;
     private static final String STATUS = CODE + "|ok|committed|acked|acknowledged|" + COMPARED;
     private static final int MAX_REMEMBERED = 1_000;
@@ -104,11 +106,20 @@ public record Fields(Map<String, @Nullable Object> all) {
             coded |= found;
         }
         return switch (error) {
-            case DONE -> status;
+            case DONE -> status == Status.REFUSED && isCaughtError() ? Status.UNKNOWN : status;
             case UNCLEAR -> status == Status.DONE ? Status.UNKNOWN : status;
             case UNKNOWN -> coded ? status : error;
             case REFUSED, MISMATCH, ABSENT -> error;
         };
+    }
+
+    /// Whether a failure only passes an error on, as a rejected promise does.
+    private boolean isCaughtError() {
+        Object reason = first("reason|message|msg");
+        return (has("ok|success") || "rejected".equals(all.get("status")))
+                && (reason instanceof String text
+                        ? Status.isTrouble(text)
+                        : reason instanceof Map && Status.error(reason) == Status.UNKNOWN);
     }
 
     /// What one field says about the outcome; done if that is not what it is for.
@@ -145,7 +156,9 @@ public record Fields(Map<String, @Nullable Object> all) {
 
     /// Whether `ok` is false and nothing says why, as in Go's `value, ok`.
     public boolean isOnlyNotOk() {
-        return Boolean.FALSE.equals(all.get("ok")) && without(Set.of("ok")).status() == Status.DONE;
+        return Boolean.FALSE.equals(all.get("ok"))
+                && !isCaughtError()
+                && without(Set.of("ok")).status() == Status.DONE;
     }
 
     Fields without(Set<String> names) {
@@ -165,6 +178,6 @@ public record Fields(Map<String, @Nullable Object> all) {
     public @Nullable Object revision() {
         return all.get("header") instanceof Map<?, ?> header
                 ? of(header).revision()
-                : Status.bare(String.valueOf(first(REVISION)));
+                : Status.bare(first(REVISION));
     }
 }

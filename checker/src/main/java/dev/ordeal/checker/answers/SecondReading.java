@@ -36,7 +36,9 @@ public record SecondReading(String f, String rule, Weight weight) {
         /// A violation, if the reading explains it.
         USUAL,
         /// Also a valid history, if it is violated under the reading. The table learns nothing from these answers.
-        STRONG
+        STRONG,
+        /// Strong if the table has a lock refused while it was free; otherwise usual.
+        STRONG_IF_FREE
     }
 
     /// Whether the user could not say both.
@@ -86,6 +88,10 @@ public record SecondReading(String f, String rule, Weight weight) {
                     usual("=blank:absent", some(BLANK));
                     usual("=-1:absent", some(NEGATIVE));
                 }
+                case ID -> {
+                    add(Weight.STRONG, ".id=value", some(Shape.ID_AMONG_FIELDS));
+                    usual("=-1:failed", some(NEGATIVE));
+                }
                 case WRITE -> {
                     Weight weight =
                             some(TRUE, DONE, MISSING, NULL, ECHO) ? Weight.USUAL : Weight.STRONG;
@@ -93,6 +99,8 @@ public record SecondReading(String f, String rule, Weight weight) {
                     add(weight, ".ok=ignored", some(NOT_OK) && !some(DONE));
                     usual("=http", statuses);
                     usual(some(ZERO) ? "=errno" : "=count", some(NEGATIVE));
+                    usual("=null:refused", some(NULL) && some(DONE) && !some(VALUE));
+                    usual("=ignored", some(Shape.REVISION_OR_VALUE));
                 }
                 case DELETE -> {
                     boolean values = some(VALUE) && !some(NO_VALUE);
@@ -105,7 +113,11 @@ public record SecondReading(String f, String rule, Weight weight) {
                     add(Weight.STRONG, "=found", some(ABSENT) && some(DONE, MISSING, NULL));
                     usual("=true:done", some(TRUE) && !some(FALSE, ABSENT));
                     usual("=0:done", codes);
-                    usual("=ignored", some(OTHER_NUMBER) && some(NO_VALUE));
+                    usual(
+                            "=ignored",
+                            some(OTHER_NUMBER)
+                                    && some(NO_VALUE)
+                                    && some(ZERO, ONE, VALUE, HTTP_CODE));
                 }
                 case SUM -> {
                     usual("=old", some(NO_ECHO));
@@ -141,7 +153,10 @@ public record SecondReading(String f, String rule, Weight weight) {
                     boolean strong = some(ZERO) && (zeroReleases || onlyZeros());
                     add(strong ? Weight.STRONG : Weight.USUAL, errno, codes || strong);
                     usual("=count", some(ONE) && !some(OTHER_NUMBER, HTTP_CODE));
-                    usual("=new", some(ZERO));
+                    add(
+                            some(OTHER_NUMBER) && !strong ? Weight.STRONG_IF_FREE : Weight.USUAL,
+                            "=new",
+                            some(ZERO));
                     usual("=http", statuses);
                 }
                 case ATTEMPT -> {

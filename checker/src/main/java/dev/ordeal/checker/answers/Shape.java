@@ -25,6 +25,8 @@ enum Shape {
     ABSENT,
     REFUSED,
     STATUS_ZERO,
+    ID_AMONG_FIELDS,
+    REVISION_OR_VALUE,
     NOT_OK;
 
     private static final Set<Long> HTTP =

@@ -30,7 +30,7 @@ public enum Status implements Meaning {
 
     private static final Pattern DONES =
             Pattern.compile(
-                    "ok(ay)?|s|success(ful)?|succeed(ed)?|commit(ted)?|applied|stored|created|updated|deleted|inserted|written|done|completed?|finished|returned|ack(ed)?|acknowledged|found|hit|pass(ed)?|true|yes|acquired|granted|released|unlocked|renewed|swapped|enqueued|queued|nocontent|accepted");
+                    "ok(ay)?|s|success(ful)?|succeed(ed)?|commit(ted)?|applied|stored|created|updated|deleted|inserted|written|done|completed?|finished|returned|ack(ed)?|acknowledged|found|hit|pass(ed)?|true|yes|acquired|granted|released|unlocked|renewed|swapped|enqueued|queued|fulfilled|nocontent|accepted");
 
     private static final Pattern REFUSALS =
             Pattern.compile(
@@ -44,7 +44,8 @@ public enum Status implements Meaning {
     /// Errors that no store would keep as a value.
     private static final Pattern TROUBLE =
             Pattern.compile(
-                    "(?is)(\\(error\\)|-?err(or)?)([: ].*)?|.*(timed.?out|timeout|deadline.?exceeded|connection.?(refused|reset)|unavailable)(error|exception)?([: ].*)?|E(CONN[A-Z]+|PIPE)");
+                    "(?is)(\\(error\\)|-?err(or)?)([: ].*)?|.*(timed.?out|timeout|deadline.?exceeded|connection.?(refused|reset)|unavailable)(error|exception)?([: ].*)?|E(CONN[A-Z]+|PIPE)"
+                            + "|(?-i:-?(MOVED|ASK|LOADING|TRYAGAIN|READONLY|CLUSTERDOWN|MASTERDOWN|NOREPLICAS|OOM) |ORA-\\d{5}).*");
 
     private static final Pattern MISMATCHES =
             Pattern.compile(
@@ -67,7 +68,7 @@ public enum Status implements Meaning {
     private static final Pattern UNMET =
             Pattern.compile("(?i)(precondition|conditional.?check).?failed");
     private static final Pattern INTEGER =
-            Pattern.compile("(?:\\(integer\\) )?(-?\\d{1,18})(?:\\.0+)?");
+            Pattern.compile("(?:\\(integer\\) |:)?(-?\\d{1,18})(?:\\.0+)?");
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
 
     /// A word in lower case, with only its letters and digits.
@@ -133,6 +134,9 @@ public enum Status implements Meaning {
 
     /// An error with parts, such as a code and a message. JavaScript and Go write most errors as `{}`.
     private static Status detailed(Map<?, ?> error) {
+        if (Long.valueOf(404).equals(Fields.of(error).first(Fields.ANY_CODE))) {
+            return ABSENT;
+        }
         return error.values().stream()
                 .filter(String.class::isInstance)
                 .map(part -> words(part.toString()))
@@ -144,13 +148,19 @@ public enum Status implements Meaning {
     /// Reads the text that a change answered. It may be an id, which has parts of words by chance.
     static Status answer(String text) {
         Status said = status(text);
+        if (said == UNCLEAR && isTrouble(text)) {
+            return UNKNOWN;
+        }
         boolean id = !text.contains(" ") && text.chars().anyMatch(Character::isDigit);
         boolean error = isTrouble(text) || PLAIN_ERROR.matcher(text).find();
         return said == UNKNOWN && (id || !error) ? UNCLEAR : said;
     }
 
-    /// The number, truth or null that a text spells; otherwise the text.
-    static @Nullable Object bare(String text) {
+    /// The number, truth or null that a text spells; otherwise the same answer.
+    public static @Nullable Object bare(@Nullable Object answer) {
+        if (!(answer instanceof String text)) {
+            return answer;
+        }
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "true" -> true;
             case "false" -> false;

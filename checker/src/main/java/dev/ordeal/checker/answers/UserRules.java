@@ -150,6 +150,10 @@ public final class UserRules {
         if (!row.shows() && parts.get("rows") instanceof List) {
             return "--answers %s.rows.0=done if a row means done, or %s".formatted(f, whole);
         }
+        if (row == Row.CAS && parts.containsKey("header")) {
+            return "--answers %s.succeeded=done if that field is left out where it is false, as by etcd"
+                    .formatted(f);
+        }
         for (Map.Entry<String, @Nullable Object> field : parts.entrySet()) {
             if (Wrapping.isScalar(field.getValue())
                     && Fields.status(field.getKey(), field.getValue()) == Status.UNCLEAR) {
@@ -169,6 +173,10 @@ public final class UserRules {
                         .findFirst()
                         .orElse(parts.size() == 1 ? parts.keySet().iterator().next() : SOME_FIELD);
         Object part = parts.get(path);
+        if (row == Row.READ && parts.get("valid") instanceof Boolean) {
+            return "--answers %1$s.%2$s=value,%1$s.valid=found if it is a nullable column of Go, or %3$s"
+                    .formatted(f, path, whole);
+        }
         String role =
                 part instanceof Boolean && !row.shows()
                         ? "done if true means done (or =refused, =ignored)"

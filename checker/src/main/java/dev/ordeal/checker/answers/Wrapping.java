@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param shapes collects those that have a second reading
 record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
     private static final String COUNTS = Fields.ROWS + "|" + Fields.CHANGED;
+    private static final String KEY_COUNTS = COUNTS + "|n|count";
     private static final String RESULT = "result|data";
     static final String PARTS = String.join("|", Fields.VALUE, RESULT, COUNTS);
     private static final String FOUND = "found|exists|present";
@@ -109,11 +110,26 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
     }
 
     private Meaning list(List<?> list) {
+        boolean namedColumns = !list.isEmpty() && list.getFirst() instanceof Map;
+        if ((row == Row.ENTRIES && namedColumns)
+                || (row == Row.ELEMENTS
+                        && !request.holdsMaps()
+                        && !request.holdsLists()
+                        && list.stream().noneMatch(request::isValue))) {
+            return rows(list);
+        }
         boolean oneValue =
                 row == Row.NUMBER
+                        || row == Row.ID
                         || row == Row.SUM
                         || row == Row.EXISTS
                         || (row == Row.READ && !request.holdsLists());
+        if (row == Row.LOCK
+                && list.size() == 2
+                && list.get(0) instanceof Long token
+                && list.get(1) instanceof Boolean granted) {
+            return granted ? new Value(token) : Status.MISMATCH;
+        }
         if (list.size() == 2
                 && (oneValue || row == Row.CAS)
                 && (list.get(0) instanceof Boolean) != (list.get(1) instanceof Boolean)) {
@@ -130,8 +146,12 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
                             || (request.argument() instanceof List<?> pair && pair.contains(value));
             return fits ? new Changed() : new Bare(list);
         }
-        if (list.size() == 1 && row.isConditional() && !isScalar(list.getFirst())) {
-            return open(list.getFirst());
+        if (list.size() == 1 && row.isConditional()) {
+            // Any other cell may be a column that the change returned.
+            Object only = list.getFirst();
+            if (!isScalar(only) || row == Row.LOCK || "OK".equals(only)) {
+                return open(only);
+            }
         }
         return oneValue && list.size() < 2 ? rows(list) : new Bare(list);
     }
@@ -139,6 +159,11 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
     private Meaning map(Map<?, ?> answer, Fields fields) {
         if ((row == Row.ENTRIES || (row.shows() && request.holdsMaps())) && !isAroundAMap(fields)) {
             return new Value(answer);
+        }
+        if (fields.has("message")
+                && fields.first("name") instanceof String name
+                && name.endsWith("Error")) {
+            return Status.error(answer);
         }
         if (fields.hasStatusZero()) {
             shapes.add(Shape.STATUS_ZERO);
@@ -155,8 +180,18 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
         Object value = fields.first(Fields.VALUE);
         Status status = fields.status();
         if (status == Status.REFUSED && fields.unmet()) {
-            return answer.containsKey("[applied]") && value != null
-                    ? new Found(value)
+            // Cassandra answers the column of the condition, whatever its name.
+            Object found =
+                    row != Row.CAS
+                                    || request.expected() == null
+                                    || fields.has(Fields.REVISION)
+                                    || fields.has(KEY)
+                            ? value
+                            : cell(fields.without(Set.of("applied")).all());
+            return answer.containsKey("[applied]")
+                            && found != null
+                            && (value != null || isScalar(found))
+                    ? new Found(found)
                     : Status.MISMATCH;
         }
         if (status == Status.ABSENT && row == Row.WRITE && fields.has(FOUND)) {
@@ -169,6 +204,12 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
         if (fields.first(Fields.ROWS) instanceof List<?> rows) {
             if (asks || (row == Row.SUM && !rows.isEmpty())) {
                 return rows(rows);
+            }
+            // `SELECT pg_try_advisory_lock(1)` has a row also if it was refused.
+            if (row == Row.LOCK
+                    && rows.size() == 1
+                    && String.valueOf(cell(rows.getFirst())).matches("true|false|f|0")) {
+                return open(cell(rows.getFirst()));
             }
             if (rows.size() == 1
                     && rows.getFirst() instanceof Map<?, ?> only
@@ -197,12 +238,15 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
             return new Value(null);
         }
         boolean counted = (row == Row.NUMBER || row == Row.ID) && fields.all().size() == 1;
+        if (row == Row.ID && !counted && fields.has("id")) {
+            shapes.add(Shape.ID_AMONG_FIELDS);
+        }
         return counted ? new Value(cell(answer)) : new Bare(answer);
     }
 
     private Meaning changed(Map<?, ?> answer, Fields fields) {
         Object value = fields.first(Fields.VALUE);
-        if (row == Row.LOCK && fields.first("token|fence|fencingtoken") instanceof Long token) {
+        if (row == Row.LOCK && Status.bare(fields.first(Fields.TOKEN)) instanceof Long token) {
             return new Value(Map.of("token", token));
         }
         // Many servers say so whether the key was there or not.
@@ -224,9 +268,7 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
         if (row == Row.DELETE && fields.has(FOUND) && value == null) {
             return new Changed();
         }
-        if (!fields.has(Fields.COMPARED)
-                && fields.all().entrySet().stream()
-                        .anyMatch(field -> mayBeTheAnswer(field, fields))) {
+        if (fields.all().entrySet().stream().anyMatch(field -> mayBeTheAnswer(field, fields))) {
             return new Bare(answer);
         }
         if (value != null) {
@@ -255,9 +297,16 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
     private boolean mayBeTheAnswer(Map.Entry<String, @Nullable Object> field, Fields fields) {
         String name = field.getKey();
         Object part = field.getValue();
+        if (fields.has(Fields.COMPARED)
+                && row != Row.SUM
+                && !(row.isConditional() && fields.has("success") && Boolean.FALSE.equals(part))) {
+            return false;
+        }
         boolean telling =
                 switch (row) {
-                    case SUM -> part instanceof Long;
+                    case SUM ->
+                            !fields.has(Fields.VALUE)
+                                    && (Status.bare(part) instanceof Long || part instanceof Map);
                     case WRITE -> Boolean.FALSE.equals(part);
                     case CAS, LOCK ->
                             part instanceof Boolean
@@ -268,7 +317,8 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
         return telling
                 && !Fields.isStatus(name, part)
                 && !Fields.matches(name, PARTS)
-                && !Fields.matches(name, RECEIPT)
+                && !Fields.matches(
+                        name, row == Row.SUM ? Fields.REVISION + "|.*id|index|offset" : RECEIPT)
                 && !Fields.matches(name, "key|node|server|header|ttl|ts|time(stamp)?");
     }
 
@@ -297,6 +347,7 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
     /// For each field that counts changed rows, whether there were any. Drivers write -1 if they do not know.
     private List<Boolean> counts(Fields fields) {
         List<Boolean> counts = new ArrayList<>();
+        String names = row == Row.DELETE || row == Row.EXISTS ? KEY_COUNTS : COUNTS;
         fields.all()
                 .forEach((name, count) -> {
                     if (Fields.matches(name, Fields.CHANGED) && count instanceof Boolean any) {
@@ -304,7 +355,9 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
                         if (name.equals("existed") ? row == Row.DELETE : any || row != Row.WRITE) {
                             counts.add(any);
                         }
-                    } else if (Fields.matches(name, COUNTS) && count instanceof Long n && n >= 0) {
+                    } else if (Fields.matches(name, names)
+                            && Status.bare(count) instanceof Long n
+                            && n >= 0) {
                         counts.add(n > 0);
                     } else if (name.equals("upsertedid") && count != null) {
                         // MongoDB matched nothing, and made the document.

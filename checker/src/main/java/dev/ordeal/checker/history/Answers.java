@@ -32,6 +32,7 @@ final class Answers {
             Set.of(
                     "",
                     "kv-lists",
+                    "log",
                     "upsert",
                     "versioned-register",
                     "revision-register",
@@ -132,7 +133,12 @@ final class Answers {
                     case REMOVAL -> Row.DELETE;
                     case SUM -> Row.SUM;
                     case STEPS -> Row.TRANSACTION;
-                    case OWN -> denial.asksOrUnknown() ? Row.OWN : Row.OWN_CHANGE;
+                    case OWN -> {
+                        if (f.equals("watch") && how.model().equals("watch")) {
+                            yield Row.ELEMENTS;
+                        }
+                        yield denial.asksOrUnknown() ? Row.OWN : Row.OWN_CHANGE;
+                    }
                 };
         return new AnswerTable(f, row, rules.getOrDefault(f, new UserRules()));
     }
@@ -164,7 +170,9 @@ final class Answers {
             } else if (!isPlain(answer)) {
                 take(table.meaning(this, values.get(answer)));
                 if (how.model().equals("watch") && !row.shows()) {
-                    keepRevision(values.get(answer));
+                    recorded();
+                    table.revision(this, values.get(answer))
+                            .ifPresent(revision -> builder.version(i, revision));
                 }
             }
         }
@@ -187,7 +195,7 @@ final class Answers {
                 return whole || (row == Row.ENTRIES && !mayWrap(answer));
             }
             if (values.isList(answer)) {
-                return row == Row.ELEMENTS
+                return (row == Row.ELEMENTS && !areRows(answer))
                         || row == Row.TRANSACTION
                         || row.isOwn()
                         || (row == Row.READ && MODELS_WITH_LISTS.contains(how.model()));
@@ -209,15 +217,13 @@ final class Answers {
                                     field, name -> AnswerTable.mayWrap("" + values.get(name))));
         }
 
-        private void keepRevision(@Nullable Object answer) {
-            if (answer instanceof Map<?, ?> map
-                    && Fields.of(map).revision() instanceof Long number) {
-                builder.version(i, number);
-            } else if (answer instanceof Long number
-                    && !isValue(number)
-                    && table.mayBeARevision(number)) {
-                builder.version(i, number);
-            }
+        /// Whether the elements of a list may be wrapped.
+        private boolean areRows(int list) {
+            int first = values.listSize(list) == 0 ? Values.ABSENT : values.element(list, 0);
+            return (values.isMap(first) || values.isList(first))
+                    && vocabulary.replies().containsKey(f)
+                    && !holdsMaps()
+                    && !holdsLists();
         }
 
         /// A failure may say what the operation found.
