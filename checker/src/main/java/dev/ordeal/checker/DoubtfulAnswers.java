@@ -25,6 +25,9 @@ record DoubtfulAnswers(
         BiFunction<History, Bounds, Finding> check,
         Bounds bounds) {
 
+    private static final String NO_VIOLATION = " there is no violation";
+    private static final String NOT_DECIDED = " it was not decided";
+
     Finding limit(Finding finding) {
         List<String> unclear = history.doubts().unclear();
         if (finding.verdict() instanceof Verdict.Violated violated) {
@@ -39,7 +42,8 @@ record DoubtfulAnswers(
         if (!strong.isEmpty()
                 && check.apply(history.doubts().under(strong), bounds).verdict()
                         instanceof Verdict.Violated violated) {
-            return finding.with(undecided(strong, defaults(), rules(strong), violated));
+            return finding.with(
+                    undecided(strong, defaults() + NO_VIOLATION, rules(strong), violated));
         }
         return finding;
     }
@@ -58,7 +62,7 @@ record DoubtfulAnswers(
         for (List<SecondReading> readings : combinations()) {
             Duration rest = bounds.time().minusNanos(System.nanoTime() - start);
             if (!rest.isPositive()) {
-                return notDecided(readings, violated);
+                return undecided(readings, rules(readings) + NOT_DECIDED, defaults(), violated);
             }
             History other = history.doubts().under(readings);
             boolean weak = readings.stream().anyMatch(reading -> reading.weight() == Weight.WEAK);
@@ -69,11 +73,9 @@ record DoubtfulAnswers(
             Verdict verdict =
                     check.apply(other, bounds.withTime(rest).withExplainTime(Duration.ZERO))
                             .verdict();
-            if (verdict instanceof Verdict.Valid) {
-                return undecided(readings, rules(readings), defaults(), violated);
-            }
-            if (verdict instanceof Verdict.Undecided) {
-                return notDecided(readings, violated);
+            if (!(verdict instanceof Verdict.Violated)) {
+                String outcome = verdict instanceof Verdict.Valid ? NO_VIOLATION : NOT_DECIDED;
+                return undecided(readings, rules(readings) + outcome, defaults(), violated);
             }
         }
         return violated;
@@ -107,18 +109,12 @@ record DoubtfulAnswers(
             String accusing,
             Verdict.Violated violated) {
         return new Verdict.Undecided(
-                "the answers of %s have two usual meanings. With --answers %s there is no violation. With --answers %s it is violated: %s"
+                "the answers of %s have two usual meanings. With --answers %s. With --answers %s it is violated: %s"
                         .formatted(
                                 joined(readings, SecondReading::f, " and "),
                                 excusing,
                                 accusing,
                                 violated.sentence()));
-    }
-
-    private Verdict notDecided(List<SecondReading> readings, Verdict.Violated violated) {
-        return new Verdict.Undecided(
-                "answers have two usual meanings. With --answers %s it was not decided. With --answers %s it is violated: %s"
-                        .formatted(rules(readings), defaults(), violated.sentence()));
     }
 
     static String rules(List<SecondReading> readings) {

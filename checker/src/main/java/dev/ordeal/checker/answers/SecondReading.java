@@ -51,16 +51,13 @@ public record SecondReading(String f, String rule, Weight weight) {
     /// Those for the answers that these tables have read.
     public static List<SecondReading> of(Collection<AnswerTable> tables) {
         List<SecondReading> readings = new ArrayList<>();
+        List<Choice> choices = tables.stream().map(table -> new Choice(table, readings)).toList();
         boolean zeroReleases =
-                tables.stream()
-                        .anyMatch(table ->
-                                table.row == Row.ATTEMPT
-                                        && new Choice(table, readings).onlyZeros());
-        for (AnswerTable table : tables) {
-            if (table.rules.convention.isEmpty()) {
-                new Choice(table, readings).addAll(zeroReleases);
-            }
-        }
+                choices.stream()
+                        .anyMatch(each -> each.table.row == Row.ATTEMPT && each.onlyZeros());
+        choices.stream()
+                .filter(each -> each.table.rules.convention.isEmpty())
+                .forEach(each -> each.addAll(zeroReleases));
         return readings.stream().distinct().toList();
     }
 

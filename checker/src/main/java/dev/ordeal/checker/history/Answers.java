@@ -256,20 +256,7 @@ final class Answers {
                         done(values.of(true));
                 case Meaning.Changed() -> take(Status.DONE);
                 case Meaning.Bare bare -> throw new IllegalStateException("not looked up: " + bare);
-                case Status.DONE ->
-                        done(
-                                switch (row) {
-                                    case EXISTS ->
-                                            columns.result[i] == Values.ABSENT
-                                                    ? Values.NONE
-                                                    : values.of(true);
-                                    case TRANSACTION ->
-                                            columns.verbatim ? columns.argument[i] : Values.NONE;
-                                    default ->
-                                            columns.result[i] == Values.ABSENT && !row.shows()
-                                                    ? Values.ABSENT
-                                                    : Values.NONE;
-                                });
+                case Status.DONE -> done(plainSuccess());
                 case Status.UNKNOWN -> {
                     notes.add(
                             "answers of "
@@ -280,6 +267,16 @@ final class Answers {
                 case Status.UNCLEAR -> unclear();
                 case Status why -> denied(why, Values.NONE);
             }
+        }
+
+        /// What the model gets for an answer that says only that the operation was done.
+        private int plainSuccess() {
+            boolean isNull = columns.result[i] == Values.ABSENT;
+            return switch (row) {
+                case EXISTS -> isNull ? Values.NONE : values.of(true);
+                case TRANSACTION -> columns.verbatim ? columns.argument[i] : Values.NONE;
+                default -> isNull && !row.shows() ? Values.ABSENT : Values.NONE;
+            };
         }
 
         private String answer() {
