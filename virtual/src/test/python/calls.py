@@ -182,6 +182,7 @@ def status():
 def memory():
     file = new("mapped", b"m" * 4096 + b"n" * 4096)
     address = check("mmap", 0, 4096, mmap.PROT_READ, mmap.MAP_SHARED, file, show=lambda at: ctypes.string_at(at, 2))
+    check("mmap", 0, 1 << 20, mmap.PROT_READ | mmap.PROT_EXEC, mmap.MAP_PRIVATE, file, show=lambda at: ctypes.string_at(at, 2))
     check("mprotect", address, 4096, mmap.PROT_READ | mmap.PROT_WRITE)
     check("pkey_mprotect", address, 4096, mmap.PROT_READ | mmap.PROT_WRITE, -1)
     address = check("mremap", address, 4096, 8192, 1, show=lambda at: ctypes.string_at(at + 4095, 2))

@@ -93,7 +93,22 @@ public record Memory(int process) {
     }
 
     public byte[] bytes(MemoryMap.Region region) {
-        return bytes(region.from(), (int) (region.to() - region.from()));
+        return bytes(region.from(), readableBytes(region));
+    }
+
+    /// A mapping may reach beyond the end of its file, as the first one of an older library does.
+    public int readableBytes(MemoryMap.Region region) {
+        int readable = 0;
+        int most = (int) (Math.min(region.to() - region.from(), Integer.MAX_VALUE) / PAGE);
+        for (int pages = most; readable < most; pages = (readable + most + 1) / 2) {
+            try {
+                move(READ, region.from() + (long) pages * PAGE - 1, 1);
+                readable = pages;
+            } catch (BadAddress beyondTheFile) {
+                most = pages - 1;
+            }
+        }
+        return readable * PAGE;
     }
 
     /// A structure, to take numbers out of it.

@@ -19,6 +19,8 @@ public final class MemoryMap {
             return file
                     + "+"
                     + offset
+                    + "+"
+                    + (to - from)
                     + "@"
                     + Linux.ctimeNanos("/proc/" + process + "/root" + path());
         }

@@ -5,8 +5,8 @@ import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
 
 import dev.ordeal.virtual.kernel.abi.Structs.Elf64Ehdr;
 import dev.ordeal.virtual.kernel.abi.Structs.Elf64Shdr;
-import dev.ordeal.virtual.kernel.host.HostFiles;
 import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -21,12 +21,8 @@ record TextSection(int from, int size) {
 
     /// Those in a mapping. A file without section headers, or one that is deleted, is taken whole.
     static List<TextSection> of(int pid, MemoryMap.Region region) {
-        int mapped = (int) Math.min(region.to() - region.from(), Integer.MAX_VALUE);
+        int size = new Memory(pid).readableBytes(region);
         int file = Linux.open("/proc/" + pid + "/root" + region.path(), O_RDONLY);
-        if (file < 0) {
-            return List.of(new TextSection(0, mapped));
-        }
-        int size = Math.clamp(HostFiles.size(file) - region.offset(), 0, mapped);
         ByteBuffer headers = sectionHeaders(file);
         Linux.close(file);
         if (!headers.hasRemaining()) {
