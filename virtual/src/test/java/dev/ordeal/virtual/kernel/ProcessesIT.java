@@ -145,6 +145,6 @@ final class ProcessesIT {
         Launcher launcher = Launcher.start(List.of("-d", "/missing", "--", "/bin/sh"), Map.of());
         assertThat(Linux.call(SystemCall.WAIT4, launcher.id, 0, 0, 0)).isEqualTo(launcher.id);
 
-        assertThat(launcher.awaitEnd()).startsWith("cannot /missing");
+        assertThat(launcher.awaitEnd()).startsWith("cannot enter /missing: chdir returned ENOENT");
     }
 }
