@@ -29,6 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LevelsTest {
     private static final boolean NIGHTLY = Boolean.getBoolean("ordeal.nightly");
 
+    /// With these, the check of a level also decides histories without a read. A file without one is undecided.
+    private static final Expectations OF_A_RUN = new Expectations(List.of(), 1, 0, Long.MAX_VALUE);
+
     @ParameterizedTest
     @CsvSource({
         "read-atomic,",
@@ -82,10 +85,7 @@ final class LevelsTest {
         String check = level + (lists ? " list-append" : " rw-register");
         RunRecord run =
                 new RunRecord(
-                        SerialOrders.columns(history).history,
-                        List.of(),
-                        List.of(check),
-                        Expectations.none());
+                        SerialOrders.columns(history).history, List.of(), List.of(check), OF_A_RUN);
         Verdict verdict = new Judge().judge(run, Bounds.defaults()).findings().getLast().verdict();
         assertThat(verdict).isNotInstanceOf(Verdict.Undecided.class);
         return verdict instanceof Verdict.Valid;
