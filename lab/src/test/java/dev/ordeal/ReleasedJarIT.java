@@ -69,7 +69,7 @@ final class ReleasedJarIT {
     /// looked for in jars, so `VisitsTest` fails by its assertion.
     @ParameterizedTest
     @CsvSource({
-        "437e636e, MemoTest, VIOLATED: lost write of memo",
+        "437e636e, MemoTest, VIOLATED: stale read of memo",
         "437e636e, StoreTest, VIOLATED: [a-z ]+ of k",
         "e6e91d45, VisitsTest, expected: <2> but was: <1>"
     })
