@@ -378,9 +378,6 @@ final class Operations {
                 .filter(field ->
                         field.getValue() != null
                                 && !known(field, used)
-                                && !(watched
-                                        && fieldNames.matches(field.getKey(), Fields.REVISION)
-                                        && fieldNames.first(fields, OUTPUT) == null)
                                 && rules.values().stream()
                                         .noneMatch(own -> own.names(field.getKey())))
                 .forEach(field -> unused.add(field.getKey()));
