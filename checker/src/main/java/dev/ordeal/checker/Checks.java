@@ -46,17 +46,7 @@ final class Checks {
                             .or(() -> SessionGuarantees.named(name))
                             .or(() -> SequentialCheck.named(name))
                             .or(() -> TransactionCheck.named(name))
-                            .or(() ->
-                                    BankSnapshots.bank(name)
-                                            .map(bank ->
-                                                    Check.of(
-                                                            name,
-                                                            (run, bounds) ->
-                                                                    new BankSnapshots(
-                                                                                    bank,
-                                                                                    run.history(),
-                                                                                    bounds.start())
-                                                                            .check())))
+                            .or(() -> bankSnapshots(name))
                             .map(Checks::ofClients)
                             .or(() -> foreign(name));
         };
@@ -69,6 +59,15 @@ final class Checks {
     private static Optional<Check> data(String name, BiFunction<History, Budget, DataRules> rules) {
         return one(name, (run, budget) -> rules.apply(run.history(), budget).check())
                 .map(Checks::ofClients);
+    }
+
+    private static Optional<Check> bankSnapshots(String name) {
+        return BankSnapshots.bank(name)
+                .flatMap(bank ->
+                        one(
+                                name,
+                                (run, budget) ->
+                                        new BankSnapshots(bank, run.history(), budget).check()));
     }
 
     private Check readBack(ReadBack data) {
