@@ -2,7 +2,6 @@ package dev.ordeal.virtual.kernel.files;
 
 import static dev.ordeal.virtual.kernel.abi.Errno.EAGAIN;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
-import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTNOHAND;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
@@ -11,6 +10,7 @@ import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.host.SharedMemory;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Program;
+import java.util.List;
 
 /// Linux's asynchronous I/O, as libaio uses it.
 public final class AioCalls {
@@ -81,16 +81,11 @@ public final class AioCalls {
         if (minNr < 0 || minNr > nr) {
             return EINVAL;
         }
-        long nanos = timeout == 0 ? LinuxThread.NEVER : thread.memory().nanos(timeout);
+        long nanos = PollCalls.nanos(thread, timeout);
         if (context.completed() >= minNr || nanos == 0 || thread.hasTimedOut()) {
             return Result.of(context.take(thread.memory(), events, nr));
         }
-        if (timeout != 0) {
-            thread.setDeadline(program.nanos() + nanos);
-        }
-        thread.onSignal = ERESTARTNOHAND;
-        context.addWaiter(thread.waker);
-        return BLOCKED;
+        return PollCalls.awaitAny(thread, nanos, List.of(context));
     }
 
     public Result io_pgetevents(

@@ -106,17 +106,17 @@ public final class PollCalls {
         return time < 0 ? LinuxThread.NEVER : time * 1_000_000L;
     }
 
-    private static long nanos(LinuxThread thread, long at) {
+    static long nanos(LinuxThread thread, long at) {
         return at == 0 ? LinuxThread.NEVER : thread.memory().nanos(at);
     }
 
     /// Nothing is ready: waits, unless the time is over.
-    private Result nothing(LinuxThread thread, long time, List<FileDescription> watched) {
+    static Result awaitAny(LinuxThread thread, long time, List<FileDescription> watched) {
         if (time == 0 || thread.hasTimedOut()) {
             return OK;
         }
         if (time != LinuxThread.NEVER) {
-            thread.setDeadline(program.nanos() + time);
+            thread.setDeadline(thread.process.program.nanos() + time);
         }
         thread.onSignal = ERESTARTNOHAND;
         watched.forEach(each -> each.addWaiter(thread.waker));
@@ -132,7 +132,7 @@ public final class PollCalls {
             return EINVAL;
         }
         long count = poll.take(thread.memory(), events, maxevents);
-        return count > 0 ? Result.of(count) : nothing(thread, time, List.of(poll));
+        return count > 0 ? Result.of(count) : awaitAny(thread, time, List.of(poll));
     }
 
     private Result awaitPollfds(LinuxThread thread, long fds, int count, long time) {
@@ -162,7 +162,7 @@ public final class PollCalls {
             thread.writeTimeLeft();
             return Result.of(ready);
         }
-        return nothing(thread, time, watched);
+        return awaitAny(thread, time, watched);
     }
 
     private Result awaitFdSets(LinuxThread thread, int nfds, long[] sets, long time) {
@@ -212,6 +212,6 @@ public final class PollCalls {
             thread.writeTimeLeft();
             return Result.of(ready);
         }
-        return nothing(thread, time, watched);
+        return awaitAny(thread, time, watched);
     }
 }
