@@ -121,8 +121,7 @@ public final class DiskAccess {
         if (mustWait(thread, program.disk.extraNanos() + (syncs ? program.syncNanos() : 0))) {
             return BLOCKED;
         }
-        boolean appends = appends(file, flags);
-        long from = at >= 0 && !appends ? at : position(thread.process, fd, appends);
+        long from = writeOffset(thread.process, fd, at, appends(file, flags));
         return recordWrite(file, from, size, syncs);
     }
 
@@ -162,8 +161,7 @@ public final class DiskAccess {
     /// Carries out a part of a write that [#beforeWrite] has refused with `ENOSPC`. The kernel could only carry out all of it.
     Result writeWhatFits(LinuxProcess process, int fd, long at, byte[] bytes, int flags) {
         OpenFile file = Objects.requireNonNull(file(process, fd));
-        boolean appends = appends(file, flags);
-        long from = at >= 0 && !appends ? at : position(process, fd, appends);
+        long from = writeOffset(process, fd, at, appends(file, flags));
         int real = Linux.pidfdGetfd(process.pidfd, fd);
         Result written = writeWhatFits(file, real, from, bytes, syncs(file, flags));
         if (at < 0 && written instanceof Result.Value(long count)) {
@@ -220,11 +218,14 @@ public final class DiskAccess {
         }
     }
 
-    /// Where a descriptor is, or where its file ends.
-    static long position(LinuxProcess process, int fd, boolean atEnd) {
+    /// Where a write begins: at the end of the file, at the call's offset, or where the descriptor is.
+    private static long writeOffset(LinuxProcess process, int fd, long at, boolean appends) {
+        if (at >= 0 && !appends) {
+            return at;
+        }
         int copy = Linux.pidfdGetfd(process.pidfd, fd);
         long position =
-                atEnd ? HostFiles.size(copy) : Linux.call(SystemCall.LSEEK, copy, 0, SEEK_CUR);
+                appends ? HostFiles.size(copy) : Linux.call(SystemCall.LSEEK, copy, 0, SEEK_CUR);
         Linux.close(copy);
         return position;
     }
