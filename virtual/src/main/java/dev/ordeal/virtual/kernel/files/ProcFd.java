@@ -36,8 +36,7 @@ final class ProcFd {
     /// Answers `readlink` and `readlinkat`.
     Result link(LinuxThread thread, int dirfd, long pathname, long buffer, int room) {
         LinuxProcess process = thread.process;
-        String name = thread.memory().text(pathname);
-        String path = Paths.absolute(process, dirfd, name);
+        String path = Paths.argument(thread, dirfd, pathname);
         String real = Paths.inProc(process, path, false);
 
         if (real == null || room <= 0 || HostFiles.isTooLong(real)) {
@@ -75,14 +74,11 @@ final class ProcFd {
 
     private static @Nullable FileDescription behind(LinuxProcess reader, String link) {
         Matcher parts = OF_DESCRIPTOR.matcher(link);
-        if (parts.matches()) {
-            for (LinuxProcess each : reader.program.processes().alive()) {
-                if (each.pid == Integer.parseInt(parts.group(1))) {
-                    return each.fds.get(Integer.parseInt(parts.group(2)));
-                }
-            }
+        if (!parts.matches()) {
+            return null;
         }
-        return null;
+        LinuxProcess owner = reader.program.processes().withPid(Integer.parseInt(parts.group(1)));
+        return owner == null ? null : owner.fds.get(Integer.parseInt(parts.group(2)));
     }
 
     /// The inode of what a link of the kernel stands for.

@@ -159,11 +159,8 @@ public final class ClockCalls {
             LinuxThread thread = asking.process.thread(number);
             return thread == null ? -1 : thread.busyNanos;
         }
-        return program.processes().alive().stream()
-                .filter(each -> each.pid == number)
-                .mapToLong(each -> each.busyNanos)
-                .findFirst()
-                .orElse(-1);
+        LinuxProcess process = program.processes().withPid(number);
+        return process == null ? -1 : process.busyNanos;
     }
 
     private long childrensNanos(LinuxProcess parent) {
