@@ -61,7 +61,7 @@ public final class Detours {
         this.places = places;
     }
 
-    /// For a program that has been loaded, and that the `Ptrace` holds; null if it gets none.
+    /// For a program that has been loaded, and that ptrace holds; null if it gets none.
     public static @Nullable Detours of(Tracee tracee, Map<Integer, Long> auxv) {
         if (Architecture.CURRENT != Architecture.X86_64) {
             return null;

@@ -41,7 +41,7 @@ public record Vdso(Tracee tracee, long code) {
     private static final int FIRST_DATA = SHARED - 4 * Long.BYTES;
     private static final int FIRST = FIRST_DATA - 64;
 
-    /// For a program that has been loaded, and that the `Ptrace` holds; null if this Linux has no such functions.
+    /// For a program that has been loaded, and that ptrace holds; null if this Linux has no such functions.
     public static @Nullable Vdso install(Tracee tracee, Map<Integer, Long> auxv) {
         Long base = auxv.get(AT_SYSINFO_EHDR);
         if (base == null) {

@@ -67,7 +67,7 @@ final class BusyLoop {
         return InstructionSet.CURRENT.hasPause(thread.memory().bytes(from, (int) (to - from)));
     }
 
-    /// Looks whether a thread that the [Ptrace] has stopped goes round.
+    /// Looks whether a thread that ptrace has stopped goes round.
     ///
     /// @param mayCount whether a loop that [counts][Kind#COUNTS] is taken for one that waits
     static @Nullable BusyLoop of(LinuxThread thread, boolean mayCount) {

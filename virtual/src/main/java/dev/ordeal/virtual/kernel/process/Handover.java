@@ -18,7 +18,7 @@ import dev.ordeal.virtual.kernel.host.SeccompNotifier;
 import dev.ordeal.virtual.kernel.host.Waiting;
 import org.jspecify.annotations.Nullable;
 
-/// Gives a thread its answer, and waits until it stands still again: at its next call, in a loop, or where the [Ptrace] holds it.
+/// Gives a thread its answer, and waits until it stands still again: at its next call, in a loop, or where ptrace holds it.
 final class Handover {
     /// A thread whose calls are all [no steps][Program#isStep] is watched like one that makes none.
     private static final int ASIDES_BETWEEN_LOOKS = 32;

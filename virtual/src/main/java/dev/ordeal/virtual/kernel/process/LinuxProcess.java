@@ -193,7 +193,7 @@ public final class LinuxProcess {
         reapThreads();
     }
 
-    /// A thread that ends while the [Ptrace] has it stays until the tracer takes note, and so does its process.
+    /// A thread that ends while ptrace has it stays until the tracer takes note, and so does its process.
     private void reapThreads() {
         for (LinuxThread each : threads.values()) {
             boolean unused = Ptrace.hasStopped(each.hostTid);

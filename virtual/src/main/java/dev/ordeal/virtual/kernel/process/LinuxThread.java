@@ -87,7 +87,7 @@ public final class LinuxThread extends Strand {
     /// The [signals of its process][LinuxProcess#signalsSent] after which none was pending for it.
     long signalsSeen;
 
-    /// Whether the [Ptrace] still has it, after a program could not be started.
+    /// Whether ptrace still has it, after a program could not be started.
     boolean isHeld;
 
     /// While it waits for another thread without a call.

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A program that the `Ptrace` holds before its first instruction, when it can still get more arguments.
+/// A program that ptrace holds before its first instruction, when it can still get more arguments.
 final class LoadedProgram implements Equipment.Loaded {
     private static final int WORD = 8;
 
