@@ -189,7 +189,11 @@ public final class SystemOrdeal {
         RunSpec spec = scenario.spec();
         List<Fault> possible = spec.faults();
         if (plan == null) {
-            possible = Faults.parse(faults, fault -> nodes.whyUnsupported(fault).isEmpty());
+            possible =
+                    Faults.parse(
+                            faults,
+                            fault -> nodes.whyUnsupported(fault).isEmpty(),
+                            system.services(system.usualNodes()));
         }
         for (Fault fault : possible) {
             nodes.whyUnsupported(fault)

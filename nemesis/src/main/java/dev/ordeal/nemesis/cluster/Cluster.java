@@ -26,6 +26,11 @@ public interface Cluster extends AutoCloseable {
     /// All nodes, whether or not they run, in the order of their names.
     List<NodeId> nodes();
 
+    /// Those of the nodes to which clients connect.
+    default List<NodeId> clientNodes() {
+        return nodes();
+    }
+
     /// Creates the nodes and waits until each one is ready; a leader is not necessary yet. Called once.
     CompletableFuture<Void> start();
 

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.cluster;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,7 +10,7 @@ import java.util.function.Consumer;
 
 /// The specification of a cluster.
 ///
-/// @param nodes the number of nodes; their names are `n1`, `n2`, …
+/// @param nodes the number of nodes of all services
 /// @param directory receives a folder for every node
 /// @param seed for random parts of injections, such as which bit of a disk flips
 /// @param clocks whether the wall clocks of real nodes may be set wrong; the nodes then run with [FakeTime], and reading the time
@@ -32,11 +33,11 @@ public record ClusterSpec(
         DiskKind diskKind) {
     public static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
-    /// The greatest number of nodes on one machine.
+    /// The greatest number of numbered nodes.
     public static final int MOST = 9;
 
     public ClusterSpec {
-        if (nodes < 1 || nodes > MOST) {
+        if (nodes < 1 || (nodes > MOST && !system.services(1).areNamed())) {
             throw new IllegalArgumentException(
                     "a cluster has 1 to " + MOST + " nodes, not " + nodes);
         }
@@ -143,8 +144,12 @@ public record ClusterSpec(
                 diskKind);
     }
 
+    public Services services() {
+        return system.services(nodes);
+    }
+
     public List<NodeId> ids() {
-        return NodeId.first(nodes);
+        return services().nodes();
     }
 
     public Path nodeDirectory(NodeId node) {

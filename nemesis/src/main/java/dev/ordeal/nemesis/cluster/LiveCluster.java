@@ -18,6 +18,7 @@ import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.RunsCommands;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -96,6 +97,11 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public List<NodeId> clientNodes() {
+        return nodes.stream().filter(spec.services()::takesClients).toList();
+    }
+
+    @Override
     public CompletableFuture<Void> start() {
         List<NodeId> first = nodes();
         return workers.change(
@@ -112,6 +118,9 @@ public final class LiveCluster implements Cluster {
                                 disks.open();
                             }
                             host.prepare();
+                            if (spec.system() instanceof RunsCommands system) {
+                                system.runCommandsIn(host);
+                            }
                             prepare(first);
                             first.stream()
                                     .filter(node -> host.life(node) == Life.RUNNING)
@@ -159,12 +168,13 @@ public final class LiveCluster implements Cluster {
     /// Lets the system prepare itself, repeatedly, because there may be no leader yet.
     private @Nullable Void prepareSystem() throws InterruptedException {
         StartPatience patience = lives.patience(nodes());
+        List<NodeId> serving = spec.services().clientNodes();
         long untilNanos = Long.MAX_VALUE;
         for (int attempt = 0; ; attempt++) {
             if (untilNanos == Long.MAX_VALUE && nodes().stream().anyMatch(watch::hasEnded)) {
                 untilNanos = System.nanoTime() + WITHOUT_A_NODE.toNanos();
             }
-            NodeId node = spec.ids().get(attempt % spec.nodes());
+            NodeId node = serving.get(attempt % serving.size());
             try (Client client = spec.system().open(host.outside(node), PREPARING_PROCESS)) {
                 spec.system().prepare(client);
                 return null;

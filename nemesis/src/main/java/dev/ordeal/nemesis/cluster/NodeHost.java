@@ -4,6 +4,8 @@ import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.Shell;
+import dev.ordeal.nemesis.system.Shells;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.WallClocks;
 import java.io.IOException;
@@ -15,7 +17,7 @@ import java.util.Set;
 
 /// Runs the nodes of a [LiveCluster], and injects faults into them and their links. Methods block until their effect is complete. Calls
 /// about the same node never overlap, nor do calls about links; [#life(NodeId)] may be called at any time.
-public interface NodeHost extends AutoCloseable {
+public interface NodeHost extends Shells, AutoCloseable {
     enum Life {
         RUNNING,
         PAUSED,
@@ -110,6 +112,21 @@ public interface NodeHost extends AutoCloseable {
 
     /// The placement of a node as seen from this machine.
     Placement outside(NodeId node);
+
+    @Override
+    default Shell shell(NodeId node) {
+        return clientShell();
+    }
+
+    @Override
+    default Shell clientShell() {
+        return LocalShell.PLAIN;
+    }
+
+    @Override
+    default Placement seenByCommands(NodeId node) {
+        return outside(node);
+    }
 
     /// Why it lacks one of the controls that most hosts have: [Control#CUT], [Control#KILL], [Control#PAUSE], [Control#CLOCK]; empty if it
     /// has it.

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.cluster;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
+import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ElectionTimeouts;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
@@ -199,16 +200,23 @@ final class NodeLives {
                 patience = patience(List.of(node));
             } else if (patience.isOver(System.nanoTime())) {
                 throw new ClusterException(
-                        "%s does not serve at %s, where clients connect, %s s after it was started: %s; %s"
+                        "%s %s %s s after it was started: %s; %s"
                                 .formatted(
                                         node,
-                                        host.outside(node).address(TestedSystem.CLIENT),
+                                        notServing(node),
                                         waited / 1_000_000_000,
                                         whyNot.get(),
                                         watch.of(node).lastWords()));
             }
             LockSupport.parkNanos(10_000_000);
         }
+    }
+
+    private String notServing(NodeId node) {
+        Address client = host.outside(node).listen().get(TestedSystem.CLIENT);
+        return client == null
+                ? "is not ready"
+                : "does not serve at " + client + ", where clients connect,";
     }
 
     /// Whether the node may be waiting for something that a fault withholds. Some systems serve only with most or all of their nodes.

@@ -252,23 +252,27 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
 
     private Finding process(NodeId node, Life expected) {
         Life life = host.life(node);
-        Address client = host.outside(node).address(TestedSystem.CLIENT);
+        Address client = host.outside(node).listen().get(TestedSystem.CLIENT);
         boolean isClear =
                 switch (life) {
                     case RUNNING -> answers(node, Duration.ofMillis(800));
-                    case PAUSED -> !system.readyIsAnAnswer() || !answers(node, SILENCE);
-                    case DEAD -> refusesSoon(client);
+                    case PAUSED -> !system.readyIsAnAnswer(node) || !answers(node, SILENCE);
+                    case DEAD -> client == null || refusesSoon(client);
                 };
         String silent =
-                system.readyIsAnAnswer() ? " and silent for " + SILENCE.toMillis() + " ms" : "";
+                system.readyIsAnAnswer(node) ? " and silent for " + SILENCE.toMillis() + " ms" : "";
         String seen =
                 switch (life) {
                     case RUNNING ->
                             "runs and " + (isClear ? "answers" : "does not answer within 800 ms");
                     case PAUSED -> "is stopped" + (isClear ? silent : " and answers all the same");
                     case DEAD ->
-                            "is gone and %s %s connections"
-                                    .formatted(client, isClear ? "refuses" : "does not refuse");
+                            client == null
+                                    ? "is gone"
+                                    : "is gone and %s %s connections"
+                                            .formatted(
+                                                    client,
+                                                    isClear ? "refuses" : "does not refuse");
                 };
         return new Finding(
                 life == expected && isClear, node.name(), host.process(node) + " " + seen);

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param <T> what a host knows of a started node, such as its processes or its container
 public abstract class PublishedHost<T> implements NodeHost {
     protected final ClusterSpec spec;
+    protected final Services services;
 
     /// The addresses of every node's ports from this machine.
     protected final SortedMap<NodeId, SortedMap<String, Address>> published =
@@ -35,6 +37,7 @@ public abstract class PublishedHost<T> implements NodeHost {
 
     protected PublishedHost(ClusterSpec spec) {
         this.spec = spec;
+        this.services = spec.services();
     }
 
     protected final T started(NodeId node) {
@@ -56,7 +59,7 @@ public abstract class PublishedHost<T> implements NodeHost {
                         .flatMap(ports -> ports.values().stream())
                         .map(Address::port)
                         .collect(toSet());
-        List<TestedSystem.Port> ports = spec.system().ports();
+        List<TestedSystem.Port> ports = services.of(node).ports();
         List<Integer> free = FreePorts.take(ports.size(), taken);
         SortedMap<String, Address> own = new TreeMap<>();
         for (int i = 0; i < free.size(); i++) {
@@ -66,9 +69,9 @@ public abstract class PublishedHost<T> implements NodeHost {
     }
 
     /// The usual ports of a node at its own address.
-    protected final SortedMap<String, Address> ports(String ip) {
+    protected final SortedMap<String, Address> ports(NodeId node, String ip) {
         SortedMap<String, Address> ports = new TreeMap<>();
-        spec.system()
+        services.of(node)
                 .ports()
                 .forEach(port -> ports.put(port.name(), new Address(ip, port.number())));
         return ports;
@@ -134,7 +137,7 @@ public abstract class PublishedHost<T> implements NodeHost {
         }
         return new Placement(
                 node,
-                new TreeSet<>(spec.ids()),
+                new TreeSet<>(services.of(node).nodes()),
                 seen,
                 listen,
                 directory,

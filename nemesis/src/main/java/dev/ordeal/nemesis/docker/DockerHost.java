@@ -285,7 +285,7 @@ final class DockerHost extends PublishedHost<String> {
             environment.putIfAbsent(CLOCK_VARIABLE, FakeTime.file(INSIDE).toString());
         }
         List<PortBinding> ports =
-                spec.system().ports().stream().map(port -> published(node, port)).toList();
+                services.of(node).ports().stream().map(port -> published(node, port)).toList();
         HostConfig host =
                 HostConfig.newHostConfig()
                         .withNetworkMode(here.clients)
@@ -341,8 +341,8 @@ final class DockerHost extends PublishedHost<String> {
     @Override
     public Placement inside(NodeId node) {
         SortedMap<NodeId, SortedMap<String, Address>> seen = new TreeMap<>();
-        addresses.forEach((other, ip) -> seen.put(other, ports(ip)));
-        return placement(node, seen, ports("0.0.0.0"), INSIDE, null);
+        addresses.forEach((other, ip) -> seen.put(other, ports(other, ip)));
+        return placement(node, seen, ports(node, "0.0.0.0"), INSIDE, null);
     }
 
     @Override

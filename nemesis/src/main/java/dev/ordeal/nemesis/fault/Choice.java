@@ -13,7 +13,11 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /// Chooses the nodes that a strike hits.
-record Choice(List<NodeId> nodes, Optional<NodeId> leader, RandomGenerator random) {
+///
+/// @param nodes those that it may hit
+/// @param cluster all nodes, from which it may cut them off
+record Choice(
+        List<NodeId> nodes, List<NodeId> cluster, Optional<NodeId> leader, RandomGenerator random) {
     /// A course with one injection for these nodes or links; empty if there are none.
     static <T> Optional<Course> hit(List<T> victims, Function<SortedSet<T>, Injection> injection) {
         return victims.isEmpty()
@@ -37,7 +41,7 @@ record Choice(List<NodeId> nodes, Optional<NodeId> leader, RandomGenerator rando
 
     /// Both directions of every link between a group and the other nodes.
     List<Link> around(List<NodeId> group) {
-        List<NodeId> others = new ArrayList<>(nodes);
+        List<NodeId> others = new ArrayList<>(cluster);
         others.removeAll(group);
         return group.stream().flatMap(one -> others.stream().flatMap(it -> both(one, it))).toList();
     }

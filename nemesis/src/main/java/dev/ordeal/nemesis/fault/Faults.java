@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.system.Leadership;
+import dev.ordeal.nemesis.system.Service;
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,11 +69,19 @@ public final class Faults {
 
     /// Reads the faults for a system. If its nodes report no leader, a kind leaves out the variants that aim at the leader.
     public static List<Fault> parse(String text, TestedSystem system) {
-        return parse(text, fault -> system instanceof Leadership || !fault.aimsAtTheLeader());
+        return parse(
+                text,
+                fault -> system instanceof Leadership || !fault.aimsAtTheLeader(),
+                system.services(system.usualNodes()));
     }
 
     /// A kind stands for its variants that are possible. If none is, it stands for all, and the cluster refuses them with a reason.
     public static List<Fault> parse(String text, Predicate<Fault> isPossible) {
+        return parse(text, isPossible, Services.numbered(0, List.of()));
+    }
+
+    /// The same for a system with these services. The last word may name one of them, or one of their nodes: `pause:api`, `kill:all:api`.
+    public static List<Fault> parse(String text, Predicate<Fault> isPossible, Services services) {
         if (text.strip().equals("none")) {
             return List.of();
         }
@@ -79,12 +89,15 @@ public final class Faults {
         for (String item : text.split(",", -1)) {
             String typed = item.strip();
             List<String> words = List.of(typed.split("[: ]+", -1));
-            List<Fault> meant =
-                    ALL.stream()
-                            .filter(it -> it.kind().equals(words.getFirst()))
-                            .filter(it -> words.size() == 1 || it.variant().equals(words.get(1)))
-                            .toList();
-            if (meant.isEmpty() || words.size() > 2) {
+            List<Fault> meant = variants(words);
+            if (meant.isEmpty() && words.size() > 1 && services.areNamed()) {
+                meant =
+                        atService(
+                                variants(words.subList(0, words.size() - 1)),
+                                words.getLast(),
+                                services);
+            }
+            if (meant.isEmpty()) {
                 String problem =
                         typed.isEmpty()
                                 ? "a fault is missing in \"" + text + "\""
@@ -97,6 +110,59 @@ public final class Faults {
             faults.addAll(possible.isEmpty() ? meant : possible);
         }
         return List.copyOf(faults);
+    }
+
+    /// The fault with this [text][Fault#text], as plans have it.
+    public static Fault named(String text) {
+        List<String> words = List.of(text.strip().split("[: ]+", -1));
+        if (words.size() == 3) {
+            return new AtService(named(words.get(0) + " " + words.get(1)), words.get(2));
+        }
+        List<Fault> faults = parse(text);
+        if (faults.size() != 1) {
+            throw new IllegalArgumentException(
+                    "\"" + text + "\" is not a single fault such as kill:leader");
+        }
+        return faults.getFirst();
+    }
+
+    /// @param words a kind, and perhaps a variant
+    private static List<Fault> variants(List<String> words) {
+        return ALL.stream()
+                .filter(it ->
+                        words.equals(List.of(it.kind()))
+                                || words.equals(List.of(it.kind(), it.variant())))
+                .toList();
+    }
+
+    private static List<Fault> atService(List<Fault> variants, String name, Services services) {
+        if (variants.isEmpty()) {
+            return variants;
+        }
+        String kind = variants.getFirst().kind();
+        if (Service.nodesNamed(name, services.nodes()).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "\"%s\" is neither a service (%s) nor a variant of %s (%s)"
+                            .formatted(
+                                    name,
+                                    services.all().stream()
+                                            .map(Service::name)
+                                            .collect(joining(", ")),
+                                    kind,
+                                    variants(List.of(kind)).stream()
+                                            .map(Fault::variant)
+                                            .collect(joining(", "))));
+        }
+        List<AtService> aimed =
+                variants.stream()
+                        .map(fault -> new AtService(fault, name))
+                        .filter(fault -> fault.canHit(services.nodes()))
+                        .toList();
+        if (aimed.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "%s has too few nodes for %s".formatted(name, variants.getFirst().text()));
+        }
+        return List.copyOf(aimed);
     }
 
     private static String suggestion(String typed) {

@@ -95,10 +95,14 @@ public sealed interface Injection {
             return Collections.emptySortedSet();
         }
 
-        /// A node that is alone has no links, but the connections of its clients can break.
+        /// Resets hit the nodes to which the links lead. A node that is alone has no links, but the connections of its clients can break.
         @Override
         public SortedSet<NodeId> touched() {
-            return links.isEmpty() ? new TreeSet<>(NodeId.first(1)) : Injection.super.touched();
+            if (impairment != Impairment.RESET) {
+                return Injection.super.touched();
+            }
+            return new TreeSet<>(
+                    links.isEmpty() ? NodeId.first(1) : links.stream().map(Link::to).toList());
         }
     }
 

@@ -3,10 +3,12 @@ package dev.ordeal.nemesis.fault;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Fault.Lasting;
+import dev.ordeal.nemesis.system.Services;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Impairs the network without cutting it: messages are late, lost, reordered or repeated, links are narrow, or connections
 /// break.
@@ -34,17 +36,18 @@ public record Network(Impairment impairment) implements OwnFault {
         List<NodeId> shuffled = choice.shuffled();
         List<Link> links =
                 switch (impairment) {
-                    case SLOW, LOSSY, DUPLICATE, REORDER, THROTTLED, RESET ->
+                    case SLOW, LOSSY, DUPLICATE, REORDER, THROTTLED ->
                             all.stream()
                                     .flatMap(it -> choice.around(List.of(it)).stream())
                                     .toList();
+                    case RESET -> all.stream().flatMap(node -> into(node, choice)).toList();
                     case SLOW_LINK ->
                             all.size() == 1
                                     ? List.of()
                                     : Choice.both(shuffled.get(0), shuffled.get(1)).toList();
                     case FLAPPING -> choice.around(shuffled.subList(0, 1));
                 };
-        if (impairment == Impairment.RESET && all.size() == 1) {
+        if (impairment == Impairment.RESET && choice.cluster().equals(NodeId.first(1))) {
             return Optional.of(
                     Course.of(
                             new Injection.Impaired(
@@ -52,5 +55,12 @@ public record Network(Impairment impairment) implements OwnFault {
         }
         return Choice.hit(
                 links, them -> new Injection.Impaired(impairment, choice.strength(), them));
+    }
+
+    /// The links of the connections to a node.
+    private static Stream<Link> into(NodeId node, Choice choice) {
+        return choice.cluster().size() == 1
+                ? Stream.of(new Link(new NodeId(Services.CLIENTS), node))
+                : choice.around(List.of(node)).stream().filter(link -> link.to().equals(node));
     }
 }

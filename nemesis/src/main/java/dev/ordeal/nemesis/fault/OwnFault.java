@@ -41,7 +41,7 @@ interface OwnFault extends Fault {
     @Override
     default Optional<Course> aim(
             List<NodeId> nodes, Optional<NodeId> leader, RandomGenerator random) {
-        return aim(new Choice(nodes, leader, random));
+        return aim(new Choice(nodes, nodes, leader, random));
     }
 
     @Override

@@ -6,6 +6,8 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.virtual.agent.points.JvmEquipment;
 import dev.ordeal.virtual.world.Equipment;
 import java.nio.file.Path;
@@ -32,17 +34,49 @@ final class LinuxHost extends VirtualHost {
     }
 
     @Override
-    Program start(NodeId node, Launch launch, Path log) {
-        // Not in the folder of the nodes, where everything belongs to the record.
-        Path beside = spec.directory().resolveSibling("machines").resolve(node.name());
+    public Placement seenByCommands(NodeId node) {
+        return inside(node);
+    }
+
+    @Override
+    public Shell shell(NodeId node) {
+        Launch launch = spec.system().launch(inside(node));
+        return new SimulatedShell(
+                linuxMachine(node), installation(launch).variables(launch.environment()));
+    }
+
+    @Override
+    public Shell clientShell() {
+        Machine machine =
+                linuxMachine(new NodeId(Services.CLIENTS), beside(Services.CLIENTS + ".own"));
+        return new SimulatedShell(machine, Variables.withoutSession(System.getenv()));
+    }
+
+    /// Not in the folder of the nodes, where everything belongs to the record.
+    private Path beside(String name) {
+        return spec.directory().resolveSibling("machines").resolve(name);
+    }
+
+    private Machine linuxMachine(NodeId node) {
+        return linuxMachine(node, directory(node));
+    }
+
+    private Machine linuxMachine(NodeId node, Path directory) {
         List<String> properties = List.of("-D" + JavaProgram.SIMULATED + "=true");
         Equipment forJvms = Machine.outside(() -> new JvmEquipment(spec.seed(), properties));
-        Machine machine = new Machine(node.name(), directory(node), view(node), beside, forJvms);
+        Machine machine =
+                new Machine(node.name(), directory, view(node), beside(node.name()), forJvms);
         for (NodeId other : published.keySet()) {
             if (!other.equals(node)) {
                 machine.shows(directory(other), view(other));
             }
         }
+        return machine;
+    }
+
+    @Override
+    Program start(NodeId node, Launch launch, Path log) {
+        Machine machine = linuxMachine(node);
         Installation installation = installation(launch);
         installation.folders().forEach((view, folder) -> machine.shows(folder, view));
         Map<String, String> variables = installation.variables(launch.environment());

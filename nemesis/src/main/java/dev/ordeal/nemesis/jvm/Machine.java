@@ -165,9 +165,14 @@ final class Machine {
 
     /// The name of a machine means its address of IPv4 alone, so that only programs that ask for IPv6 use it.
     private static String names(Host host) {
-        return "%1$s %3$s\n%2$s ip6-%3$s\n"
+        String aliases =
+                host.aliases.stream().map(alias -> " " + alias).collect(Collectors.joining());
+        return "%1$s %3$s%4$s\n%2$s ip6-%3$s\n"
                 .formatted(
-                        host.address.getHostAddress(), host.address6.getHostAddress(), host.name);
+                        host.address.getHostAddress(),
+                        host.address6.getHostAddress(),
+                        host.name,
+                        aliases);
     }
 
     /// What the program needs of the real folders that its machine has of its own: all that stands there beside its files.

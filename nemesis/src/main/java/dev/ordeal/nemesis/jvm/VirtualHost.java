@@ -54,7 +54,12 @@ abstract class VirtualHost extends PublishedHost<Program> {
 
     /// Gives a node its addresses: the same in every run, because the same seed must give the same run.
     private void place(NodeId node) {
-        if (addresses == LinuxCluster.Addresses.LOOPBACK) {
+        if (ProgramWithStreams.isNeeded()) {
+            services.alias(node)
+                    .ifPresent(
+                            alias -> simulation().world.net.host(node.name()).aliases.add(alias));
+        }
+        if (addresses == LinuxCluster.Addresses.LOOPBACK && !services.areNamed()) {
             placeOnLoopback(node);
             return;
         }
@@ -63,7 +68,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
                 ProgramWithStreams.isNeeded()
                         ? simulation().world.net.host(node.name()).address.getHostAddress()
                         : "127.0.0.1";
-        published.put(node, ports(ip));
+        published.put(node, ports(node, ip));
     }
 
     /// Starts the program of a node, whose files are written.
@@ -100,7 +105,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
     /// Gives a node ports of its own at 127.0.0.1, as it has among the processes of one machine.
     private void placeOnLoopback(NodeId node) {
         SortedMap<String, Address> own = new TreeMap<>();
-        for (TestedSystem.Port port : spec.system().ports()) {
+        for (TestedSystem.Port port : services.of(node).ports()) {
             int number = FIRST_PORT + 10 * published.size() + own.size();
             own.put(port.name(), new Address("127.0.0.1", number));
         }

@@ -9,11 +9,13 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
+import dev.ordeal.nemesis.cluster.LocalShell;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.process.LocalHost;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.Shell;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -45,6 +47,7 @@ final class NetnsHost extends LocalHost {
     private final SortedMap<NodeId, SortedMap<String, Address>> addresses =
             new ConcurrentSkipListMap<>();
 
+    private final Map<NodeId, String> ips = new ConcurrentHashMap<>();
     private final Map<NodeId, Doors> doors = new ConcurrentHashMap<>();
     private volatile @Nullable PrivateNetwork network;
 
@@ -63,7 +66,8 @@ final class NetnsHost extends LocalHost {
     }
 
     private void place(NodeId node) {
-        addresses.put(node, ports(SUBNET + (addresses.size() + 1)));
+        ips.put(node, SUBNET + (ips.size() + 1));
+        addresses.put(node, ports(node, ip(node)));
         publish(node);
     }
 
@@ -78,7 +82,7 @@ final class NetnsHost extends LocalHost {
             place(node);
         }
         makeDirectory(node);
-        network().add(node.name(), ip(node));
+        network().add(node.name(), ip(node), services.alias(node).orElse(""));
         reachLinks();
     }
 
@@ -91,12 +95,27 @@ final class NetnsHost extends LocalHost {
     }
 
     private String ip(NodeId node) {
-        return Objects.requireNonNull(addresses.get(node)).values().iterator().next().host();
+        return Objects.requireNonNull(ips.get(node));
     }
 
     @Override
     public Placement inside(NodeId node) {
         return placement(node, addresses, addresses.get(node), directory(node), null);
+    }
+
+    @Override
+    public Placement seenByCommands(NodeId node) {
+        return inside(node);
+    }
+
+    @Override
+    public Shell shell(NodeId node) {
+        return new LocalShell(job -> network().on(node.name(), job.directory(), job.command()));
+    }
+
+    @Override
+    public Shell clientShell() {
+        return new LocalShell(job -> network().atHub(job.directory(), job.command()));
     }
 
     @Override

@@ -45,18 +45,18 @@ final class PrivateNetwork implements AutoCloseable {
                     "$@"
                     """;
 
-    /// Takes a name and an address. A program that resolves its machine's name gets this address.
+    /// Takes a name, an address, its subnet, the counted port, and another name. Both names resolve to the address.
     private static final String MACHINE =
             """
             if [ -e "$0.net" ]; then exit; fi
             touch "$0.net" "$0.uts"
             unshare --net="$0.net" --uts="$0.uts" hostname "$0"
-            nsenter --net="$0.net" ip link add eth0 type veth peer name "$0" netns 1
-            ip link set "$0" master nodes up
+            nsenter --net="$0.net" ip link add eth0 type veth peer name "node${1##*.}" netns 1
+            ip link set "node${1##*.}" master nodes up
             nsenter --net="$0.net" ip link set lo up
             nsenter --net="$0.net" ip addr add "$1"/24 dev eth0
             nsenter --net="$0.net" ip link set eth0 up
-            echo "$1 $0" >> /etc/hosts
+            echo "$1 $0 $4" >> /etc/hosts
             {
               echo "*filter"
               echo ":ORDEAL - [0:0]"
@@ -246,9 +246,9 @@ final class PrivateNetwork implements AutoCloseable {
     }
 
     /// Makes a machine, unless there is one with this name.
-    void add(String machine, String address) {
+    void add(String machine, String address, String alias) {
         String subnet = address.substring(0, address.lastIndexOf('.') + 1);
-        script(MACHINE, machine, address, subnet, "" + COUNTED_PORT);
+        script(MACHINE, machine, address, subnet, "" + COUNTED_PORT, alias);
     }
 
     /// Delays the packets from one address to another that come to the hub. Reordered ones also arrive twice, and in another order.
@@ -294,8 +294,19 @@ final class PrivateNetwork implements AutoCloseable {
     /// The command that runs another one on a machine of this network, in the same folder.
     List<String> on(String machine, Path folder, List<String> command) {
         String namespaces = folder().resolve(machine).toString();
-        List<String> there =
-                enter(List.of("--net=" + namespaces + ".net", "--uts=" + namespaces + ".uts"));
+        return in(
+                List.of("--net=" + namespaces + ".net", "--uts=" + namespaces + ".uts"),
+                folder,
+                command);
+    }
+
+    /// The same for the hub, which reaches all machines.
+    List<String> atHub(Path folder, List<String> command) {
+        return in(List.of("--net"), folder, command);
+    }
+
+    private List<String> in(List<String> namespaces, Path folder, List<String> command) {
+        List<String> there = enter(namespaces);
         there.addAll(List.of("sh", "-c", THERE, WAITING, folder.toString()));
         there.addAll(command);
         return there;

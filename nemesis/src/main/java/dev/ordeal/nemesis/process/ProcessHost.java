@@ -44,6 +44,11 @@ final class ProcessHost extends LocalHost {
 
     @Override
     public void prepare() {
+        if (services.areNamed()) {
+            throw new ClusterException(
+                    "the services of %s need host names and addresses of their own: use --cluster virtual, netns or docker"
+                            .formatted(spec.system().name()));
+        }
         if (File.separatorChar != '/') {
             throw new ClusterException(
                     "processes can be stopped and continued on Linux and macOS only: use --cluster docker here");

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// There are two views of a place. A node is launched with its own: in a container, addresses and folders are those that the container
 /// sees. Clients and questions of the tool get the view from this machine.
 ///
-/// @param members the nodes of the first configuration; a node that is not among them joins later
+/// @param members the nodes of its service in the first configuration; a node that is not among them joins later
 /// @param addresses by which each node's ports are reached in this view
 /// @param routes a file with the addresses of the other nodes, a `NAME=HOST:PORT` a line, which may change while the node runs; null: go
 /// by the addresses

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,6 +58,11 @@ public interface TestedSystem {
     /// The ports of a node; one of them is `client`.
     List<Port> ports();
 
+    /// What a cluster with this number of nodes consists of. By default all are alike, and have the [#ports].
+    default Services services(int nodes) {
+        return Services.numbered(nodes, ports());
+    }
+
     /// Describes how to start the node at this place. Called before every start.
     Launch launch(Placement placement);
 
@@ -72,6 +78,11 @@ public interface TestedSystem {
     /// Whether [#ready] needs a response of the program, so that a paused node is not ready.
     default boolean readyIsAnAnswer() {
         return false;
+    }
+
+    /// The same for one node, if services differ in that.
+    default boolean readyIsAnAnswer(NodeId node) {
+        return readyIsAnAnswer();
     }
 
     /// Prepares what clients need, such as a table, once all nodes are ready. It is repeated while it throws, so it must accept

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,31 +14,33 @@ import java.util.regex.Pattern;
 /// without them, or with damaged ones, has none.
 ///
 /// @param gap the place in `all` before which messages of a long run were left out; negative: none were
-public record RecordedMessages(List<RecordedMessage> all, int gap) {
-    public static final RecordedMessages NONE = new RecordedMessages(List.of(), -1);
+/// @param nodes the names of the nodes; all other machines are those of clients
+public record RecordedMessages(List<RecordedMessage> all, int gap, List<String> nodes) {
+    public static final RecordedMessages NONE = new RecordedMessages(List.of(), -1, List.of());
 
     private static final String GAP = "{\"leftOut\":";
     private static final Pattern RECEIVED = Pattern.compile("[0-9.]+ s from (\\S+): (.*)\\R");
 
     public RecordedMessages {
         all = List.copyOf(all);
+        nodes = List.copyOf(nodes);
     }
 
     public static RecordedMessages read(RunDirectory directory, RunFacts facts) {
         try {
             return facts.cluster().equals("sim")
                     ? ofSimulator(directory, facts.originNanos())
-                    : ofFile(directory.messages());
+                    : ofFile(directory);
         } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
             return NONE;
         }
     }
 
-    private static RecordedMessages ofFile(Path file) throws IOException {
+    private static RecordedMessages ofFile(RunDirectory directory) throws IOException {
         ObjectReader reader = StoredJson.JSON.readerFor(RecordedMessage.class);
         List<RecordedMessage> messages = new ArrayList<>();
         int gap = -1;
-        for (String line : Files.readAllLines(file)) {
+        for (String line : Files.readAllLines(directory.messages())) {
             if (line.startsWith(GAP)) {
                 gap = messages.size();
             } else if (line.startsWith("{")) {
@@ -48,7 +49,7 @@ public record RecordedMessages(List<RecordedMessage> all, int gap) {
                 return NONE;
             }
         }
-        return new RecordedMessages(messages, gap);
+        return new RecordedMessages(messages, gap, directory.nodeNames());
     }
 
     /// The log of a simulated node has a line for each message. It says only when the message arrived.
@@ -82,7 +83,7 @@ public record RecordedMessages(List<RecordedMessage> all, int gap) {
             }
         }
         messages.sort(Comparator.comparingLong(RecordedMessage::sentNanos));
-        return new RecordedMessages(messages, -1);
+        return new RecordedMessages(messages, -1, directory.nodeNames());
     }
 
     /// Whether messages between these times were left out.

@@ -59,7 +59,7 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
                 recorded.all().stream()
                         .flatMap(message -> Stream.of(message.from(), message.to()))
                         .distinct()
-                        .filter(NODE.asMatchPredicate())
+                        .filter(NODE.asMatchPredicate().or(recorded.nodes()::contains))
                         .collect(Collectors.toSet());
         List<RecordedMessage> shown =
                 new MessageChoice(recorded.all(), nodes, facts.timeoutNanos(), most)

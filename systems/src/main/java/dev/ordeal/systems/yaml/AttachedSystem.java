@@ -39,6 +39,11 @@ class AttachedSystem extends YamlSystem implements Attached {
     }
 
     @Override
+    public Optional<String> whyNotNodes(int count) {
+        return Attached.super.whyNotNodes(count);
+    }
+
+    @Override
     public void begin() throws IOException {
         began = Instant.now();
         nodes.begin();

@@ -216,7 +216,8 @@ final class Leaders {
     private boolean run(List<Template> command, Placement leader, Placement node, Duration timeout)
             throws IOException {
         List<String> words = command.stream().map(word -> word.fill(node, leader)).toList();
-        return Question.run(words, question.here(), timeout).isPresent();
+        return Question.answer(words, question.commands().asClient(words, Map.of(), timeout))
+                .isPresent();
     }
 
     /// The place of a node with its addresses for others.

@@ -1,23 +1,25 @@
 package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.system.Placement;
-import dev.ordeal.systems.fetch.Commands;
+import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.systems.http.Http;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /// A question about a node: a request to an address, which is answered yes with a status from 200 to 299, or a program, which is
-/// started in the folder of the file and answers yes with exit code 0.
-record Question(boolean isUrl, List<Template> words, Path here) {
+/// started on the node's machine and answers yes with exit code 0.
+record Question(boolean isUrl, List<Template> words, UserCommands commands) {
     /// A program may need longer to start than a node to answer.
     private static final Duration PROGRAM_WAIT = Duration.ofSeconds(2);
+
+    /// The exit code of a shell that does not find a program.
+    private static final int NOT_FOUND = 127;
 
     Duration patience(Duration timeout) {
         return !isUrl && timeout.compareTo(PROGRAM_WAIT) < 0 ? PROGRAM_WAIT : timeout;
@@ -28,8 +30,12 @@ record Question(boolean isUrl, List<Template> words, Path here) {
     /// @param node as seen from this machine
     /// @throws IOException if there is no answer
     Optional<String> ask(Placement node, Duration timeout) throws IOException {
-        List<String> filled = words.stream().map(word -> word.fill(node)).toList();
-        return isUrl ? request(filled.getFirst(), timeout) : run(filled, here, timeout);
+        if (isUrl) {
+            return request(words.getFirst().fill(node), timeout);
+        }
+        Placement seen = commands.seen(node);
+        List<String> command = words.stream().map(word -> word.fill(seen)).toList();
+        return answer(command, commands.onNode(node.id(), command, timeout));
     }
 
     private static Optional<String> request(String url, Duration timeout) throws IOException {
@@ -44,14 +50,16 @@ record Question(boolean isUrl, List<Template> words, Path here) {
     }
 
     /// The output of a program that ends with exit code 0.
-    static Optional<String> run(List<String> command, Path here, Duration timeout)
-            throws IOException {
-        try {
-            ProcessBuilder program =
-                    new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
-            return Optional.of(Commands.run(program, here, timeout));
-        } catch (Commands.Failed e) {
-            return Optional.empty();
+    static Optional<String> answer(List<String> command, Shell.Exit exit) throws IOException {
+        if (exit.code() == Shell.Exit.TIMED_OUT) {
+            throw new IOException(
+                    String.join(" ", command)
+                            + " did not end in time: it must not wait for anything, such as a password");
         }
+        if (exit.code() == NOT_FOUND) {
+            throw new IOException(
+                    command.getFirst() + " cannot be started: " + exit.errors().strip());
+        }
+        return exit.code() == 0 ? Optional.of(exit.output().strip()) : Optional.empty();
     }
 }

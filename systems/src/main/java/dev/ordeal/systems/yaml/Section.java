@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -26,6 +27,9 @@ public final class Section {
     private static final String EXAMPLES =
             """
             name: my-store
+            services: {api: {start: [node, api.js], ports: {client: 8000}}}
+            services.api: {start: [node, api.js], ports: {client: 8000}}
+            after: [redis]
             ports: {client: 8000, peer: 9000}
             start: [python3, server.py, "--id", "{id}", "--listen", "{listen:client}"]
             environment: {STORE_HOME: "{data}"}
@@ -104,6 +108,8 @@ public final class Section {
     private static String example(String path) {
         String known =
                 path.replaceFirst("^attach\\.nodes\\.n\\d+", "attach.nodes.n1")
+                        .replaceFirst("^services\\.[^.]+\\.", "")
+                        .replaceFirst("^services\\..+", "services.api")
                         .replaceFirst("^checks\\.[^.]+", "checks.stock")
                         .replaceFirst("^known\\.[^.]+", "known.ID")
                         .replaceFirst("^campaigns\\.[^.]+\\.", "campaigns.NAME.");
@@ -125,6 +131,13 @@ public final class Section {
     public void problem(String key, String what) {
         NodeTuple tuple = content.get(key);
         file.add(tuple == null ? node : tuple.getValueNode(), path(key), what);
+    }
+
+    /// Adds a problem if the key is there.
+    void refuse(String key, String why) {
+        if (has(key)) {
+            problem(key, why);
+        }
     }
 
     private Optional<Node> get(String key) {
@@ -182,22 +195,35 @@ public final class Section {
         return tuple != null && tuple.getValueNode() instanceof SequenceNode;
     }
 
+    /// Reads a list of numbers, or a single one; empty if it is missing.
+    List<Integer> numbers(String key, int least, int most) {
+        return get(key).stream()
+                .flatMap(value ->
+                        value instanceof SequenceNode list
+                                ? list.getValue().stream()
+                                : Stream.of(value))
+                .map(value -> number(key, value, least, most))
+                .toList();
+    }
+
     public Optional<Integer> number(String key, int least, int most) {
-        return get(key).map(value -> {
-            // Many people put numbers into quotes, as compose files need it for ports.
-            String typed = value instanceof ScalarNode scalar ? scalar.getValue().strip() : "";
-            try {
-                int number = Integer.parseInt(typed);
-                if (number >= least && number <= most) {
-                    return number;
-                }
-            } catch (NumberFormatException e) {
-                // The message below covers it.
+        return get(key).map(value -> number(key, value, least, most));
+    }
+
+    private int number(String key, Node value, int least, int most) {
+        // Many people put numbers into quotes, as compose files need it for ports.
+        String typed = value instanceof ScalarNode scalar ? scalar.getValue().strip() : "";
+        try {
+            int number = Integer.parseInt(typed);
+            if (number >= least && number <= most) {
+                return number;
             }
-            String range = " must be a whole number from " + least + " to " + most;
-            problem(key, path(key) + range + ", not " + shown(value));
-            return least;
-        });
+        } catch (NumberFormatException e) {
+            // The message below covers it.
+        }
+        String range = " must be a whole number from " + least + " to " + most;
+        problem(key, path(key) + range + ", not " + shown(value));
+        return least;
     }
 
     public Optional<Section> section(String key) {

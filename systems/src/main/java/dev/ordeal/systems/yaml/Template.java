@@ -143,8 +143,8 @@ final class Template {
         String[] words = typed.split(":", 2);
         return switch (words.length == 1 ? typed : words[0] + ":") {
             case "id" -> node.name();
-            case "n" -> node.name().substring(1);
-            case "ip" -> listen(node, place, TestedSystem.CLIENT).host();
+            case "n" -> number(node, place);
+            case "ip" -> host(node, place);
             case "folder" -> place.directory().toString();
             case "data" -> place.data().toString();
             case "here" -> here.toString();
@@ -159,6 +159,21 @@ final class Template {
                             .collect(Collectors.joining(","));
             default -> Integer.toString(listen(node, place, typed).port());
         };
+    }
+
+    private static String number(NodeId node, Placement place) {
+        int index = List.copyOf(place.members()).indexOf(node);
+        return index < 0 ? node.name().substring(1) : Integer.toString(index + 1);
+    }
+
+    /// A node without ports has only its name.
+    private static String host(NodeId node, Placement place) {
+        if (place.listen().isEmpty()) {
+            return node.name();
+        }
+        boolean takesClients = place.listen().containsKey(TestedSystem.CLIENT);
+        return listen(node, place, takesClients ? TestedSystem.CLIENT : place.listen().firstKey())
+                .host();
     }
 
     /// For other nodes, only the address at which they are reached is known.

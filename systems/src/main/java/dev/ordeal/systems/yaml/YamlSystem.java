@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.Launch;
@@ -7,6 +8,9 @@ import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.RunsCommands;
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.Shells;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.DescribedSystem;
@@ -15,24 +19,56 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A system that a [file][Description] describes, with a [client program][ClientProgram].
-class YamlSystem extends DescribedSystem implements AutoCloseable {
+class YamlSystem extends DescribedSystem implements RunsCommands, AutoCloseable {
     private final Description description;
+    private final Services usual;
     private @Nullable ClientProgram program;
     private volatile boolean setsUp;
 
     YamlSystem(Description description) {
         super(description.name, "", description.nodes, List.of());
         this.description = description;
-        ports = description.ports;
+        usual = ServiceDescription.services(description.services, description.nodes);
+        ServiceDescription called = service(usual.clientNodes().getFirst());
+        ports = called.ports();
         claims = description.claims;
-        readyIsAnAnswer = description.ready != null;
+        readyIsAnAnswer = called.ready() instanceof Readiness.Answers;
+    }
+
+    private ServiceDescription service(NodeId node) {
+        return description.services.get(usual.all().indexOf(usual.of(node)));
+    }
+
+    @Override
+    public Services services(int nodes) {
+        return ServiceDescription.services(description.services, nodes);
+    }
+
+    @Override
+    public Optional<String> whyNotNodes(int nodes) {
+        return Optional.of(
+                        "%s has %s nodes, by the count of each service: leave --nodes out"
+                                .formatted(name(), usualNodes()))
+                .filter(why -> usual.areNamed() && nodes != usualNodes());
+    }
+
+    @Override
+    public void runCommandsIn(Shells shells) {
+        description.commands.runIn(shells);
+    }
+
+    @Override
+    public boolean readyIsAnAnswer(NodeId node) {
+        return service(node).ready() instanceof Readiness.Answers;
     }
 
     @Override
@@ -40,34 +76,31 @@ class YamlSystem extends DescribedSystem implements AutoCloseable {
         if (description.leaders != null) {
             description.leaders.launched(node);
         }
-        Launch launch = Launch.of(description.start.stream().map(word -> word.fill(node)).toList());
-        for (var variable : description.environment.entrySet()) {
-            launch = launch.env(variable.getKey(), variable.getValue().fill(node));
-        }
-        for (var file : description.files.entrySet()) {
-            launch = launch.file(file.getKey(), file.getValue().fill(node));
-        }
-        return launch;
+        ServiceDescription service = service(node.id());
+        Set<NodeId> awaited =
+                usual.nodes().stream()
+                        .filter(other -> service.after().contains(usual.of(other).name()))
+                        .collect(Collectors.toSet());
+        return service.launch().apply(node).after(awaited);
+    }
+
+    private Stream<LaunchTemplate> templates() {
+        return description.services.stream()
+                .map(ServiceDescription::launch)
+                .filter(LaunchTemplate.class::isInstance)
+                .map(LaunchTemplate.class::cast);
     }
 
     @Override
     public boolean knowsOnlyPorts() {
-        List<Template> told = new ArrayList<>(description.start);
-        told.addAll(description.environment.values());
-        told.addAll(description.files.values());
-        return told.stream().anyMatch(Template::tellsPort)
-                && told.stream().noneMatch(Template::tellsHost);
+        return !usual.areNamed() && templates().anyMatch(LaunchTemplate::tellsOnlyPorts);
     }
 
     /// An answer about the leader that cannot be understood ends the run here, and not at the first strike at a leader.
     @Override
     public boolean ready(Placement node, Duration timeout) throws IOException {
-        Question question = description.ready;
-        if (question == null && !node.accepts(description.readyPort, timeout)) {
+        if (!service(node.id()).ready().holds(node, timeout)) {
             return false;
-        }
-        if (question != null && question.ask(node, timeout).isEmpty()) {
-            throw new IOException("its condition \"ready\" does not hold");
         }
         if (description.leaders != null) {
             try {
@@ -85,13 +118,15 @@ class YamlSystem extends DescribedSystem implements AutoCloseable {
 
     /// For [Leadership], which systems have whose description has `leader`.
     public NodeStatus status(Placement node, Duration timeout) throws IOException {
-        return leaders().status(node, timeout);
+        return service(node.id()).name().equals(description.led)
+                ? leaders().status(node, timeout)
+                : NodeStatus.of(node.id(), false, 0, 0);
     }
 
     /// For [Membership], which systems have whose description has `members`.
     public boolean change(Placement by, Membership.Change change, Duration timeout)
             throws IOException {
-        return leaders().change(by, change, timeout);
+        return leaders().change(description.commands.seen(by), change, timeout);
     }
 
     /// For [Membership] too.
@@ -121,8 +156,11 @@ class YamlSystem extends DescribedSystem implements AutoCloseable {
 
     @Override
     public Optional<String> whyNotInstalled() {
-        List<String> start = description.start.stream().map(Template::text).toList();
-        return missing("start", start).or(() -> missing("client", description.client));
+        return templates()
+                .map(launch -> launch.start().stream().map(Template::text).toList())
+                .flatMap(start -> missing("start", start).stream())
+                .findFirst()
+                .or(() -> missing("client", description.client));
     }
 
     private Optional<String> missing(String key, List<String> command) {

@@ -157,7 +157,7 @@ final class DescriptionTest {
                         "nodes: 3",
                         "volumes: 3",
                         "ordeal.yaml:2: there is no key \"volumes\": correct it or leave it out;"
-                                + " there are name, ports, attach, compose, nodes, start, environment,"
+                                + " there are name, services, ports, attach, compose, nodes, start, environment,"
                                 + " files, links, ready, leader, members, client_of, client, claims,"
                                 + " lacks, log, checks"),
                 Arguments.of(

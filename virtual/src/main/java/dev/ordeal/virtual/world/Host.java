@@ -4,7 +4,9 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A machine: its name, its addresses, its disk and its clocks. Processes that follow each other on it share them.
@@ -21,6 +23,10 @@ public final class Host {
     static final InetAddress BROADCAST = address(null, 255, 255, 255, 255);
 
     public final String name;
+
+    /// Further names, which other machines may have too.
+    public final List<String> aliases = new ArrayList<>();
+
     public final InetAddress address;
 
     /// Its address of IPv6, which ends as the other one: `fd10::2` beside `10.0.0.2`.
@@ -64,6 +70,10 @@ public final class Host {
     /// Whether packets to this address stay on this machine.
     public boolean has(InetAddress wanted) {
         return wanted.isLoopbackAddress() || wanted.isAnyLocalAddress() || isAt(wanted);
+    }
+
+    boolean isNamed(String wanted) {
+        return name.equalsIgnoreCase(wanted) || aliases.stream().anyMatch(wanted::equalsIgnoreCase);
     }
 
     /// Whether other machines reach it at this address.

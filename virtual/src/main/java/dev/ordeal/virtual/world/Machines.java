@@ -50,7 +50,7 @@ final class Machines {
         if (lower.equals("localhost") || lower.endsWith(".localhost")) {
             return Host.named(name, Host.LOOPBACK.getAddress());
         }
-        Host host = host(each -> lower.equals(each.name.toLowerCase(Locale.ROOT)));
+        Host host = host(each -> each.isNamed(lower));
         if (host == null) {
             throw new UnknownHostException(name + ": Name or service not known");
         }

@@ -192,7 +192,7 @@ public final class PlanJson {
             words.addSerializer(type, ToStringSerializer.instance);
         }
         words.addDeserializer(NodeId.class, word(NodeId::new));
-        words.addDeserializer(Fault.class, word(PlanJson::fault));
+        words.addDeserializer(Fault.class, word(Faults::named));
         words.addDeserializer(Duration.class, word(Duration::parse));
         words.addDeserializer(
                 Workload.class, word(it -> known(Workload.named(it), "workload", it)));
@@ -281,15 +281,6 @@ public final class PlanJson {
         return parser.currentToken() == JsonToken.START_ARRAY
                 ? new Course(List.of(context.readValue(parser, Course.Step[].class)))
                 : Course.of(context.readValue(parser, Injection.class));
-    }
-
-    private static Fault fault(String text) {
-        List<Fault> faults = Faults.parse(text);
-        if (faults.size() != 1) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" is not a single fault such as kill:leader");
-        }
-        return faults.getFirst();
     }
 
     private static <T> T known(Optional<T> found, String what, String name) {

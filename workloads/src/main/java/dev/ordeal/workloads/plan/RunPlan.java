@@ -128,6 +128,7 @@ public record RunPlan(
             RandomGenerator times,
             RandomGenerator operations) {
         Set<String> lacking = spec.lacking();
+        int clientNodes = spec.services().clientNodes().size();
         List<Arrival> arrivals = new ArrayList<>();
         double at = 0;
         while (true) {
@@ -142,7 +143,7 @@ public record RunPlan(
             if (lacking.contains(next.f())) {
                 next = workload.change(key, fresh.get());
             }
-            if (spec.onlyReads(slot)) {
+            if (spec.onlyReads(slot, clientNodes)) {
                 next = workload.read(workload.keys(next).getFirst()).orElse(next);
             }
             arrivals.add(new Arrival((long) at, slot, next));

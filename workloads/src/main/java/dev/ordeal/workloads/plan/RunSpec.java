@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.RepeatedRequests;
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.workload.Workload;
@@ -104,7 +105,12 @@ public record RunSpec(
         faults = List.copyOf(faults);
         options = Collections.unmodifiableMap(new TreeMap<>(options));
         requireSystem(system, workload, nodes, cluster, bug, !OFF.equals(options.get(FSYNC)));
-        requireUpTo(ClusterSpec.MOST, "--nodes", nodes);
+        if (nodes < 1 || nodes > ClusterSpec.MOST) {
+            requireUpTo(
+                    services(system, 1).areNamed() ? Services.MOST_NODES : ClusterSpec.MOST,
+                    "--nodes",
+                    nodes);
+        }
         requireUpTo(1_000, "--clients", clients);
         require(
                 rate > 0 && rate <= 100_000,
@@ -119,7 +125,9 @@ public record RunSpec(
         boolean cuts = faults.stream().anyMatch(Partition.class::isInstance);
         require(nodes > 1 || !cuts, "--faults partition needs at least 2 nodes");
         require(
-                !workload.readsEveryNode() || clients >= nodes,
+                !workload.readsEveryNode()
+                        || clients >= nodes
+                        || clients >= services(system, nodes).clientNodes().size(),
                 "%s reads from every node at the end: --clients must be at least %s, the number of nodes"
                         .formatted(workload.name(), nodes));
     }
@@ -241,6 +249,17 @@ public record RunSpec(
         return checks;
     }
 
+    /// The services and their nodes. It reads the description of the system again.
+    public Services services() {
+        return services(system, nodes);
+    }
+
+    private static Services services(String system, int nodes) {
+        return known(system)
+                .map(it -> it.services(nodes))
+                .orElseGet(() -> Services.numbered(nodes, List.of()));
+    }
+
     /// The checks that are programs of the user.
     public List<CheckProgram> checkPrograms() {
         return known(system).map(TestedSystem::checkPrograms).orElse(List.of());
@@ -338,7 +357,9 @@ public record RunSpec(
 
     /// Whether this client only reads. That is the first client of each node, if nodes have several. The other clients of a
     /// deposed leader soon all wait for a change that it cannot commit; this one still sees whether its reads are stale.
-    public boolean onlyReads(int client) {
-        return clients >= 2 * nodes && client < nodes;
+    ///
+    /// @param clientNodes the number of nodes to which clients connect
+    public boolean onlyReads(int client, int clientNodes) {
+        return clients >= 2 * clientNodes && client < clientNodes;
     }
 }

@@ -37,7 +37,7 @@ public record Scenario(
     public Scenario {
         deliveries = List.copyOf(deliveries);
         disk = spec.cluster().hasDiskKinds() ? disk : DiskKind.LENIENT;
-        Set<NodeId> nodes = new TreeSet<>(NodeId.first(spec.nodes()));
+        Set<NodeId> nodes = new TreeSet<>(spec.services().nodes());
         for (Strike strike : plan.strikes()) {
             Course course = strike.course();
             if (course != null && !nodes.containsAll(course.touched())) {

@@ -83,7 +83,7 @@ record StrikePlan(RunSpec spec, FaultPace pace) {
     /// before the next one fails. If as many as possible are away, every majority needs the node that returned last. Often only
     /// some of the nodes take turns, so that the same ones lead again and again.
     private List<Strike> inTurn(List<Fault> faults, RandomGenerator random) {
-        List<NodeId> nodes = NodeId.first(spec.nodes());
+        List<NodeId> nodes = spec.services().nodes();
         int away = 1 + random.nextInt((nodes.size() - 1) / 2);
         int taking = away + 1 + random.nextInt(nodes.size() - away);
         Deck<NodeId> order = new Deck<>(nodes, random);
@@ -105,7 +105,7 @@ record StrikePlan(RunSpec spec, FaultPace pace) {
     /// The foreground faults that can hit a node of our choice: those that hit the leader, whoever that is. There are none if the
     /// cluster is so small that it needs every node.
     private List<Fault> againstOne() {
-        return spec.nodes() <= 2
+        return spec.nodes() <= 2 || spec.services().areNamed()
                 ? List.of()
                 : spec.faults().stream()
                         .filter(it -> it.aimsAtTheLeader() && !it.isBackground())

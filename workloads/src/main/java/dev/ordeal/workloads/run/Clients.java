@@ -27,6 +27,7 @@ final class Clients implements AutoCloseable {
     private final Scheduler scheduler;
     private final Recorder recorder;
     private final RunSpec spec;
+    private final List<NodeId> nodes;
     private final List<ClientSlot> slots = new ArrayList<>();
 
     /// The open operations, in the order in which they began; at most one for each client.
@@ -48,8 +49,9 @@ final class Clients implements AutoCloseable {
         this.scheduler = cluster.scheduler();
         this.recorder = recorder;
         this.retries = new Retries(cluster, recorder, spec.timeout());
+        this.nodes = cluster.clientNodes();
         for (int slot = 0; slot < spec.clients(); slot++) {
-            NodeId node = cluster.nodes().get(slot % cluster.nodes().size());
+            NodeId node = nodes.get(slot % nodes.size());
             slots.add(new ClientSlot(slot, spec.clients(), node, it -> cluster.connect(node, it)));
         }
     }
@@ -67,11 +69,11 @@ final class Clients implements AutoCloseable {
     /// Selects a client for an operation: the preferred one or, if that is not free, the next free one of the same kind
     /// ([RunSpec#onlyReads]).
     Optional<ClientSlot> free(int preferred) {
-        boolean onlyReads = spec.onlyReads(preferred % slots.size());
+        boolean onlyReads = spec.onlyReads(preferred % slots.size(), nodes.size());
         for (int i = 0; i < slots.size(); i++) {
             int other = (preferred + i) % slots.size();
             ClientSlot slot = slots.get(other);
-            if (slot.free() && spec.onlyReads(other) == onlyReads) {
+            if (slot.free() && spec.onlyReads(other, nodes.size()) == onlyReads) {
                 return Optional.of(slot);
             }
         }

@@ -78,7 +78,7 @@ final class Retries {
             if (closed) {
                 return;
             }
-            List<NodeId> nodes = cluster.nodes();
+            List<NodeId> nodes = cluster.clientNodes();
             int place = nodes.indexOf(call.slot().node()) + call.retries().get(attempt).nodesOn();
             NodeId other = nodes.get(place % nodes.size());
             Connection connection = cluster.connect(other, call.process());

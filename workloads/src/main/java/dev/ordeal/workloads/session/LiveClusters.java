@@ -96,6 +96,7 @@ public final class LiveClusters {
     static ClusterKind best(Supplier<TestedSystem> system, List<Fault> faults, boolean netns) {
         return Stream.of(ClusterKind.NETNS, ClusterKind.PROCESS, ClusterKind.DOCKER)
                 .filter(kind -> netns || kind != ClusterKind.NETNS)
+                .filter(kind -> kind != ClusterKind.PROCESS || !system.get().services(1).areNamed())
                 .filter(kind ->
                         kind == ClusterKind.DOCKER
                                 ? system.get() instanceof ContainerImage

@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.simulated.SimulatedSystem;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.nemesis.system.Attached;
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.campaign.Campaign;
@@ -372,6 +373,9 @@ public final class RunCommand extends OrdealCommand {
         if (tested instanceof Attached && !typed) {
             return ClusterKind.ATTACH;
         }
+        if (!typed && tested.services(tested.usualNodes()).areNamed()) {
+            return ClusterKind.VIRTUAL;
+        }
         if (!cluster.equals(Clusters.AUTO)) {
             return Clusters.kind(cluster, ClusterKind.values());
         }
@@ -412,11 +416,13 @@ public final class RunCommand extends OrdealCommand {
         Map<String, String> options = systemOptions.chosen(tested);
         return WrongArgument.ifRefused(() -> {
             ClusterKind kind = cluster(systemName, tested);
-            List<Fault> possible = possible(kind, systemName, Faults.parse(faults));
+            Services services = tested.services(tested.usualNodes());
+            List<Fault> possible =
+                    possible(kind, systemName, Faults.parse(faults, fault -> true, services));
             return new RunSpec(
                     chosenWorkload,
                     systemName,
-                    Faults.parse(faults, possible::contains),
+                    Faults.parse(faults, possible::contains, services),
                     time,
                     chosenSeed,
                     nodes == null ? tested.usualNodes() : nodes,

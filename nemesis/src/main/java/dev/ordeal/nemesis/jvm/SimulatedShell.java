@@ -1,0 +1,51 @@
+package dev.ordeal.nemesis.jvm;
+
+import dev.ordeal.nemesis.cluster.OutputTail;
+import dev.ordeal.nemesis.system.Shell;
+import dev.ordeal.virtual.kernel.LinuxProgram;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Runs commands on a simulated machine, in virtual time.
+///
+/// @param variables those that each command gets
+record SimulatedShell(Machine machine, Map<String, String> variables) implements Shell {
+    private static final long POLL_MILLIS = 2;
+
+    @Override
+    public Exit run(Job job, Duration limit) throws IOException {
+        Map<String, String> environment = new TreeMap<>(variables);
+        environment.putAll(job.environment());
+        OutputTail output = new OutputTail();
+        OutputTail errors = new OutputTail();
+        LinuxProgram program =
+                machine.start(
+                        job.command(),
+                        environment,
+                        job.directory(),
+                        new LinuxProgram.Printed(output::addLine, errors::addLine));
+        program.endInput();
+        int code = awaitEnd(program, limit);
+        return new Exit(code, output.toString(), errors.toString());
+    }
+
+    private static int awaitEnd(LinuxProgram program, Duration limit) throws IOException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        try {
+            while (!program.isOver() && System.nanoTime() < deadline) {
+                Thread.sleep(POLL_MILLIS);
+            }
+            return program.isOver() ? program.exitCode() : Exit.TIMED_OUT;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        } finally {
+            if (!program.isDead()) {
+                VirtualHost.simulation().world.crash(program);
+            }
+        }
+    }
+}

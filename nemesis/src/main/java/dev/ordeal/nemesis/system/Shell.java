@@ -1,0 +1,37 @@
+package dev.ordeal.nemesis.system;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Runs commands of the user on one machine of a cluster. Thread-safe.
+public interface Shell {
+    /// So much of the end of each stream is kept.
+    int MOST_BYTES = 1 << 16;
+
+    /// What to run.
+    ///
+    /// @param environment variables beside those of the machine
+    /// @param directory the working directory
+    record Job(List<String> command, Map<String, String> environment, Path directory) {
+        public Job {
+            command = List.copyOf(command);
+            environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
+        }
+    }
+
+    /// How a command ended, with its standard output and standard error.
+    record Exit(int code, String output, String errors) {
+        /// The code of a command that was killed at its time limit.
+        public static final int TIMED_OUT = -1;
+    }
+
+    /// Runs a command without input, and waits for its end. At the limit, or if the thread is interrupted, it is killed with its children.
+    ///
+    /// @throws IOException if it cannot be started, or the thread was interrupted
+    Exit run(Job job, Duration limit) throws IOException;
+}

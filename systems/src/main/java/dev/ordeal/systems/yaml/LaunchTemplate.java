@@ -1,0 +1,34 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.nemesis.system.Placement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/// The `start`, `environment` and `files` of a service.
+record LaunchTemplate(
+        List<Template> start, Map<String, Template> environment, Map<String, Template> files)
+        implements Function<Placement, Launch> {
+    @Override
+    public Launch apply(Placement node) {
+        Launch launch = Launch.of(start.stream().map(word -> word.fill(node)).toList());
+        for (var variable : environment.entrySet()) {
+            launch = launch.env(variable.getKey(), variable.getValue().fill(node));
+        }
+        for (var file : files.entrySet()) {
+            launch = launch.file(file.getKey(), file.getValue().fill(node));
+        }
+        return launch;
+    }
+
+    /// Whether nodes are told their ports, and not their host.
+    boolean tellsOnlyPorts() {
+        List<Template> told = new ArrayList<>(start);
+        told.addAll(environment.values());
+        told.addAll(files.values());
+        return told.stream().anyMatch(Template::tellsPort)
+                && told.stream().noneMatch(Template::tellsHost);
+    }
+}

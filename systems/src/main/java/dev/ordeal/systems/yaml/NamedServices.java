@@ -1,0 +1,129 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.TestedSystem;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the key `services`, and checks how they fit together.
+final class NamedServices {
+    /// The keys of a file without `services` that now belong to each of them.
+    private static final List<String> OF_EACH =
+            List.of("start", "ports", "files", "ready", "leader");
+
+    /// Host names that other machines have.
+    private static final String RESERVED = "localhost|world|program-\\d+|" + Services.CLIENTS;
+
+    private final Section file;
+    private final UserCommands commands;
+    private final Map<String, Section> sections = new LinkedHashMap<>();
+    final List<ServiceDescription> all = new ArrayList<>();
+
+    /// Null: no service has `leader`.
+    @Nullable Leaders leaders;
+
+    /// The service that has.
+    String led = "";
+
+    NamedServices(Section file, UserCommands commands) {
+        this.file = file;
+        this.commands = commands;
+        OF_EACH.forEach(key ->
+                file.refuse(key, key + " belongs to a service: move it below the name of one"));
+        file.refuse(
+                "nodes", "with services, each has its own number of nodes: write  count: 2  there");
+        List.of("attach", "compose", "links", "members")
+                .forEach(key ->
+                        file.refuse(
+                                key,
+                                key + " is for a system without services: leave one of them out"));
+        Section services = file.section("services").orElseThrow();
+        services.keys().forEach(name -> read(services, name));
+        all.forEach(this::checkOrder);
+        if (all.stream()
+                .flatMap(it -> it.ports().stream())
+                .noneMatch(port -> port.name().equals(TestedSystem.CLIENT))) {
+            file.problem(
+                    "services",
+                    "no service has a port named client: give the one that clients call  ports: {client: 8000}");
+        }
+        int nodes = all.stream().mapToInt(ServiceDescription::count).sum();
+        if (nodes > Services.MOST_NODES) {
+            file.problem(
+                    "services",
+                    "the services have %s nodes together, and %s are possible"
+                            .formatted(nodes, Services.MOST_NODES));
+        }
+    }
+
+    private void read(Section services, String name) {
+        Section service = services.section(name).orElseThrow();
+        sections.put(name, service);
+        ServiceReader reader = new ServiceReader(service, name, commands);
+        service.require("start");
+        all.add(
+                new ServiceDescription(
+                        name,
+                        service.number("count", 1, ClusterSpec.MOST).orElse(1),
+                        reader.ports,
+                        reader.launch(reader.templates(file, "environment")),
+                        reader.ready(),
+                        service.optionalTexts("after").orElse(List.of())));
+        reader.leaders()
+                .ifPresent(found -> {
+                    if (leaders != null) {
+                        service.problem(
+                                "leader",
+                                "only one service can have leader, and " + led + " has it");
+                    }
+                    leaders = found;
+                    led = name;
+                });
+        service.nothingElse();
+        whyNotNamed(name, services.keys()).ifPresent(why -> services.problem(name, why));
+    }
+
+    private static Optional<String> whyNotNamed(String name, Set<String> names) {
+        if (!name.matches("[a-z][a-z0-9-]{0,49}")) {
+            return Optional.of(
+                    "the name of a service is a host name, with up to 50 small letters, digits and dashes, not \"%s\""
+                            .formatted(name));
+        }
+        String stem = name.replaceFirst("-\\d+$", "");
+        if (!stem.equals(name) && names.contains(stem)) {
+            return Optional.of(
+                    "%s would be the name of a node of %s: rename it".formatted(name, stem));
+        }
+        return Optional.of("another machine is called " + name + ": rename the service")
+                .filter(why -> name.matches(RESERVED));
+    }
+
+    private void checkOrder(ServiceDescription service) {
+        Section section = Objects.requireNonNull(sections.get(service.name()));
+        for (String other : service.after()) {
+            if (!sections.containsKey(other)) {
+                section.problem(
+                        "after",
+                        "after: there is no service \"%s\"; choose from %s"
+                                .formatted(other, String.join(", ", sections.keySet())));
+            }
+        }
+        Set<String> awaited = new HashSet<>(service.after());
+        for (int depth = 0; depth < all.size(); depth++) {
+            all.stream()
+                    .filter(it -> awaited.contains(it.name()))
+                    .forEach(it -> awaited.addAll(it.after()));
+        }
+        if (awaited.contains(service.name())) {
+            section.problem("after", "after: %s would wait for itself".formatted(service.name()));
+        }
+    }
+}

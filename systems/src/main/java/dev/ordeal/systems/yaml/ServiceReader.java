@@ -1,0 +1,224 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.nemesis.system.TestedSystem.LinkRouting;
+import dev.ordeal.nemesis.system.TestedSystem.Port;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Reads the keys that describe the nodes of one service: those below its name, or those of a file without `services`.
+final class ServiceReader {
+    private static final Map<String, LinkRouting> LINKS =
+            new TreeMap<>(
+                    Map.of(
+                            "direct",
+                            LinkRouting.NONE,
+                            "proxy",
+                            LinkRouting.ADDRESSES,
+                            "http-proxy",
+                            LinkRouting.HTTP_PROXY));
+
+    private final Section service;
+    private final String name;
+    private final UserCommands commands;
+    private final Path here;
+    final List<Port> ports;
+    private final List<String> portNames;
+
+    /// @param name empty for a file without `services`
+    ServiceReader(Section service, String name, UserCommands commands) {
+        this.service = service;
+        this.name = name;
+        this.commands = commands;
+        here = commands.here;
+        ports = !name.isEmpty() && service.isList("ports") ? unnamedPorts() : ports();
+        // Where the client port is missing, that is the mistake, and not each use of it.
+        Stream<String> required = name.isEmpty() ? Stream.of(TestedSystem.CLIENT) : Stream.empty();
+        portNames = Stream.concat(ports.stream().map(Port::name), required).distinct().toList();
+    }
+
+    /// @param shared variables of all services
+    LaunchTemplate launch(Map<String, Template> shared) {
+        List<Template> start =
+                service.optionalTexts("start").orElse(List.of()).stream()
+                        .map(word -> template(service, "start", beside(word), false))
+                        .toList();
+        Map<String, Template> environment = new LinkedHashMap<>(shared);
+        environment.putAll(templates(service, "environment"));
+        Map<String, Template> files = templates(service, "files");
+        for (String path : files.keySet()) {
+            if (Path.of(path).isAbsolute() || Path.of(path).normalize().startsWith("..")) {
+                service.problem(
+                        "files",
+                        "files: \"%s\" must be a path in the node's own folder, such as conf/app.conf"
+                                .formatted(path));
+            }
+        }
+        return new LaunchTemplate(start, environment, files);
+    }
+
+    Readiness ready() {
+        String typed = service.isList("ready") ? "" : service.optionalText("ready").orElse("tcp");
+        if (service.isList("ready") || isUrl(typed)) {
+            return new Readiness.Answers(question(service, "ready").orElseThrow());
+        }
+        if (portNames.isEmpty() && !service.has("ready")) {
+            return new Readiness.Started();
+        }
+        String usual =
+                portNames.isEmpty() || portNames.contains(TestedSystem.CLIENT)
+                        ? TestedSystem.CLIENT
+                        : portNames.getFirst();
+        String port = typed.startsWith("tcp:") ? typed.substring(4) : usual;
+        if (!portNames.contains(port)
+                || !(typed.equalsIgnoreCase("tcp") || typed.startsWith("tcp:"))) {
+            service.problem(
+                    "ready",
+                    "ready is tcp, tcp:PORT with one of the ports %s, an address such as \"http://{ip}:{client}/health\", or a list with a command; not \"%s\""
+                            .formatted(portNames, typed));
+        }
+        return new Readiness.Accepts(port);
+    }
+
+    /// Empty if nobody can be asked who leads. Only numbered nodes have `members`.
+    Optional<Leaders> leaders() {
+        Optional<Question> leader = question(service, "leader");
+        Leaders.Members members =
+                name.isEmpty() ? service.section("members").map(this::members).orElse(null) : null;
+        return leader.map(question -> new Leaders(question, members));
+    }
+
+    /// Each is named by its number.
+    private List<Port> unnamedPorts() {
+        return service.numbers("ports", 1, 65_535).stream()
+                .distinct()
+                .map(number -> new Port(number.toString(), number))
+                .toList();
+    }
+
+    private List<Port> ports() {
+        Map<String, Integer> numbers =
+                service.map("ports", (map, port) -> map.number(port, 1, 65_535).orElse(1));
+        if (name.isEmpty()) {
+            service.require("ports");
+        }
+        if (name.isEmpty() && service.has("ports") && !numbers.containsKey(TestedSystem.CLIENT)) {
+            service.problem(
+                    "ports",
+                    "ports has no client: add the port that clients connect to,  client: 8000");
+        }
+        numbers.forEach((port, number) -> {
+            if (!port.matches("[a-z][a-z0-9_-]*")) {
+                service.problem(
+                        "ports", "a port is named with small letters, not \"" + port + "\"");
+            } else if (Template.SIMPLE.contains(port)) {
+                service.problem(
+                        "ports",
+                        "a port cannot be called %s, since {%s} stands for something else: rename it"
+                                .formatted(port, port));
+            } else if (Collections.frequency(numbers.values(), number) > 1) {
+                String twice = "ports has the number " + number + " twice";
+                service.problem("ports", twice + ": each port of a node has its own");
+            }
+        });
+        return numbers.entrySet().stream().map(it -> new Port(it.getKey(), it.getValue())).toList();
+    }
+
+    LinkRouting links() {
+        String typed = service.optionalText("links").orElse("direct");
+        LinkRouting routing = LINKS.get(typed.toLowerCase(Locale.ROOT));
+        if (routing == null) {
+            String known = String.join(", ", LINKS.keySet());
+            service.problem("links", "links is one of " + known + ", not \"" + typed + "\"");
+            return LinkRouting.NONE;
+        }
+        if (routing != LinkRouting.NONE && !portNames.contains(TestedSystem.PEER)) {
+            service.problem(
+                    "links",
+                    "links: %s needs a port named peer, on which nodes listen for each other: add it to ports, or leave links out"
+                            .formatted(typed));
+        }
+        return routing;
+    }
+
+    private static boolean isUrl(String typed) {
+        return typed.startsWith("http://") || typed.startsWith("https://");
+    }
+
+    /// Reads a question to a node: an address, or a list with a command.
+    private Optional<Question> question(Section section, String key) {
+        if (section.isList(key)) {
+            return Optional.of(
+                    new Question(
+                            false, command(section, key, section.texts(key), false), commands));
+        }
+        return section.optionalText(key)
+                .map(typed -> {
+                    if (!isUrl(typed)) {
+                        section.problem(
+                                key,
+                                "%s is an address such as \"http://{ip}:{client}/%s\", or a list with a command; not \"%s\""
+                                        .formatted(key, key, typed));
+                    }
+                    return new Question(
+                            true, command(section, key, List.of(typed), false), commands);
+                });
+    }
+
+    private Leaders.Members members(Section members) {
+        if (!service.has("leader")) {
+            service.problem(
+                    "members",
+                    "members needs leader, because the leader is asked for them: add  leader: \"http://{ip}:{client}/leader\"");
+        }
+        if (!portNames.contains(TestedSystem.PEER)) {
+            service.problem(
+                    "members",
+                    "members needs a port named peer, the address that a new member gets: add it to ports");
+        }
+        members.require("list");
+        List<String> transfer = members.optionalTexts("transfer").orElse(List.of());
+        Leaders.Members read =
+                new Leaders.Members(
+                        question(members, "list").orElse(new Question(false, List.of(), commands)),
+                        command(members, "add", members.texts("add"), true),
+                        command(members, "remove", members.texts("remove"), true),
+                        command(members, "transfer", transfer, true));
+        members.nothingElse();
+        return read;
+    }
+
+    Map<String, Template> templates(Section section, String key) {
+        return section.map(key, (map, entry) -> template(section, key, map.text(entry), false));
+    }
+
+    private List<Template> command(
+            Section section, String key, List<String> words, boolean forLeader) {
+        return words.stream().map(word -> template(section, key, word, forLeader)).toList();
+    }
+
+    private Template template(Section section, String key, String text, boolean forLeader) {
+        try {
+            return new Template(text, here, portNames, forLeader);
+        } catch (IllegalArgumentException e) {
+            section.problem(key, key + ": " + e.getMessage());
+            return new Template("", here, portNames, forLeader);
+        }
+    }
+
+    /// Replaces a word that names a file beside `ordeal.yaml` by its path, because nodes run in their own folders.
+    private String beside(String word) {
+        Path file = here.resolve(word);
+        return !word.isEmpty() && Files.isRegularFile(file)
+                ? file.toString().replace("{", "{{").replace("}", "}}")
+                : word;
+    }
+}

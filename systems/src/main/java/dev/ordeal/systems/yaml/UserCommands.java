@@ -1,0 +1,48 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.LocalShell;
+import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.Shell;
+import dev.ordeal.nemesis.system.Shells;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the commands of a description, in its directory: on the machines of the cluster, or on this one until there is a cluster.
+final class UserCommands {
+    final Path here;
+    private volatile @Nullable Shells shells;
+
+    UserCommands(Path here) {
+        this.here = here;
+    }
+
+    void runIn(Shells cluster) {
+        shells = cluster;
+    }
+
+    /// The addresses and directories of a node for commands.
+    ///
+    /// @param node as seen from this machine
+    Placement seen(Placement node) {
+        Shells cluster = shells;
+        return cluster == null ? node : cluster.seenByCommands(node.id());
+    }
+
+    Shell.Exit onNode(NodeId node, List<String> command, Duration limit) throws IOException {
+        Shells cluster = shells;
+        Shell shell = cluster == null ? LocalShell.PLAIN : cluster.shell(node);
+        return shell.run(new Shell.Job(command, Map.of(), here), limit);
+    }
+
+    Shell.Exit asClient(List<String> command, Map<String, String> environment, Duration limit)
+            throws IOException {
+        Shells cluster = shells;
+        Shell shell = cluster == null ? LocalShell.PLAIN : cluster.clientShell();
+        return shell.run(new Shell.Job(command, environment, here), limit);
+    }
+}
