@@ -35,6 +35,7 @@ public final class Host {
     public final Disk disk;
     public final MachineClock clock;
     public final TimeWait timeWait;
+    public final Attachments attachments = new Attachments();
 
     Host(String name, int number, MachineClock clock, Disk disk) {
         this.name = name;

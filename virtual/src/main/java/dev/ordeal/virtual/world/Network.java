@@ -27,6 +27,7 @@ public final class Network {
     private final Set<Endpoint> connections = new LinkedHashSet<>();
     private final Resets resets;
     public final Traffic traffic;
+    public final Attachments attachments = new Attachments();
 
     Network(Scheduler scheduler, long seed) {
         this.scheduler = scheduler;

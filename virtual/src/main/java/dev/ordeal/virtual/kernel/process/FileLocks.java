@@ -28,15 +28,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Locks of files. The kernel keeps them, but nobody waits in it. All machines of a world share them, because each can lock a file that
 /// it only reads.
 public final class FileLocks {
-    private static final Map<Network, FileLocks> ALL = new WeakHashMap<>();
-
     /// Stands for whoever has a lock that belongs to an open file.
     private static final int SOMEBODY = -1;
 
@@ -57,7 +54,7 @@ public final class FileLocks {
     private final Map<LinuxThread, Integer> waiting = new LinkedHashMap<>();
 
     static FileLocks of(Network machines) {
-        return ALL.computeIfAbsent(machines, each -> new FileLocks());
+        return machines.attachments.get(FileLocks.class, FileLocks::new);
     }
 
     /// Whether a command of `fcntl` takes or gives back a lock.

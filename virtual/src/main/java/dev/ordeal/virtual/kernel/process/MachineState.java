@@ -5,21 +5,17 @@ import dev.ordeal.virtual.kernel.fd.Inotify;
 import dev.ordeal.virtual.world.Host;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
 /// The programs that run on a machine, and their inotify instances.
 public final class MachineState {
-    private static final Map<Host, MachineState> ALL = new WeakHashMap<>();
-
     /// Those that wait for events of its files.
     private final List<Inotify> inotifies = new ArrayList<>(0);
 
     private final List<Program> programs = new ArrayList<>(1);
 
     static MachineState of(Host host) {
-        return ALL.computeIfAbsent(host, each -> new MachineState());
+        return host.attachments.get(MachineState.class, MachineState::new);
     }
 
     void add(Program program) {

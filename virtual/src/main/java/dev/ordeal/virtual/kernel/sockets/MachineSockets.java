@@ -5,12 +5,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.WeakHashMap;
 
 /// The names, ports and inodes that the sockets of a machine have taken.
 final class MachineSockets {
-    private static final Map<Host, MachineSockets> ALL = new WeakHashMap<>();
-
     final Map<String, UnixSocket> sockets = new HashMap<>();
 
     final List<TcpSocket> boundSockets = new ArrayList<>();
@@ -22,7 +19,7 @@ final class MachineSockets {
     private int socketInodes = 1 << 30;
 
     static MachineSockets of(Host host) {
-        return ALL.computeIfAbsent(host, each -> new MachineSockets());
+        return host.attachments.get(MachineSockets.class, MachineSockets::new);
     }
 
     int newSocketInode() {
