@@ -136,7 +136,7 @@ public final class PollCalls {
     }
 
     private Result awaitPollfds(LinuxThread thread, long fds, int count, long time) {
-        byte[] bytes = thread.memory().bytes(fds, Pollfd.SIZE * count);
+        byte[] bytes = thread.copyIn(fds, Pollfd.SIZE * count);
         ByteBuffer list = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         List<FileDescription> watched = new ArrayList<>();
         int ready = 0;

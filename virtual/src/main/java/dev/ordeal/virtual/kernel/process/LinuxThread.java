@@ -44,6 +44,7 @@ public final class LinuxThread extends Strand {
     /// The address of the instruction after the call.
     public long returnsTo;
 
+    private byte @Nullable [] copiedIn;
     private long callsMade;
     private long callsAnswered;
     private long signalsBeforeCall;
@@ -159,6 +160,14 @@ public final class LinuxThread extends Strand {
         return process.memory;
     }
 
+    /// The memory that an argument points to, as it was when the call was made. A call can have one such copy.
+    public byte[] copyIn(long address, int size) {
+        if (copiedIn == null) {
+            copiedIn = memory().bytes(address, size);
+        }
+        return copiedIn;
+    }
+
     /// It has made another call.
     void beginCall(SeccompNotifier.Notification made) {
         notification = made.id();
@@ -169,6 +178,7 @@ public final class LinuxThread extends Strand {
         onSignal = ERESTARTSYS;
         sigmask = 0;
         timeLeft = null;
+        copiedIn = null;
         callsMade++;
         signalsBeforeCall = process.signalsSent;
         waited = false;
