@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,17 +47,39 @@ record Figures(Row all, Map<String, Row> byKind, Steps steps) {
         }
     }
 
+    /// The operations that began in one time step. They are mostly few, and to search a histogram would take longer than to sort them.
+    private static final class Step {
+        private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
+        private final List<Long> latencies = new ArrayList<>();
+
+        void add(Outcome outcome, long tookNanos) {
+            counts.merge(outcome, 1L, Long::sum);
+            if (outcome == Outcome.OK) {
+                latencies.add(tookNanos);
+            }
+        }
+
+        @Nullable Long latency(int percentile) {
+            Collections.sort(latencies);
+            return latencies.isEmpty()
+                    ? null
+                    : latencies.get(
+                            (int) Math.ceilDiv((long) percentile * latencies.size(), 100) - 1);
+        }
+    }
+
     /// The operations that began in each time step, as the page has them: a column for each outcome and for each percentile of the
     /// latency, which is null if none succeeded.
     record Steps(long widthNanos, @JsonAnyGetter Map<String, List<@Nullable Long>> columns) {
-        /// Adds a step, and empties its row for the next one.
-        private void add(Row step) {
+        /// Adds a step, and empties it for the next one.
+        private void add(Step step) {
             for (Outcome outcome : Outcome.values()) {
-                column(outcome.name().toLowerCase(Locale.ROOT)).add(step.count(outcome));
+                column(outcome.name().toLowerCase(Locale.ROOT))
+                        .add(step.counts.getOrDefault(outcome, 0L));
             }
             PERCENTILES.forEach((name, percentile) -> column(name).add(step.latency(percentile)));
             step.counts.clear();
-            step.latency.reset();
+            step.latencies.clear();
         }
 
         List<@Nullable Long> column(String name) {
@@ -68,7 +91,7 @@ record Figures(Row all, Map<String, Row> byKind, Steps steps) {
         Row all = new Row();
         Map<String, Row> byKind = new TreeMap<>();
         Steps steps = new Steps(width(history), new LinkedHashMap<>());
-        Row step = new Row();
+        Step step = new Step();
         long end = steps.widthNanos;
         // Operations are ordered by invocation, so each step is complete before the next one.
         for (int i = 0; i < history.size(); i++) {
