@@ -14,7 +14,8 @@ public final class ProgramWithStreams {
     private static final boolean POSSIBLE =
             OptionalLibraries.VIRTUAL_TIME.found() && Simulation.class.getClassLoader() == null;
 
-    private static final AtomicInteger STARTED = new AtomicInteger();
+    private static final ProcessLocal<AtomicInteger> STARTED =
+            new ProcessLocal<>(AtomicInteger::new);
 
     private ProgramWithStreams() {}
 
@@ -24,7 +25,7 @@ public final class ProgramWithStreams {
     }
 
     public static Process start(ProcessBuilder builder) throws IOException {
-        String name = "program-" + STARTED.incrementAndGet();
+        String name = "program-" + STARTED.get().incrementAndGet();
         return Path.of(builder.command().getFirst()).endsWith("java")
                 ? new JavaProgramWithStreams(builder, name)
                 : new LinuxProgramWithStreams(builder, name);

@@ -3,18 +3,21 @@ package dev.ordeal.systems.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.nemesis.jvm.ProcessLocal;
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Optional;
 
 /// A client of a server with a JSON API over HTTP.
 ///
 /// @param olderPaths the beginning that older servers know instead; empty: there is none
 public record JsonApi(Address server, String paths, String olderPaths) {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final HttpConnections CONNECTIONS = new HttpConnections();
+    private static final ProcessLocal<HttpConnections> CONNECTIONS =
+            new ProcessLocal<>(HttpConnections::new);
 
     public JsonApi(Address server) {
         this(server, "/", "");
@@ -25,6 +28,19 @@ public record JsonApi(Address server, String paths, String olderPaths) {
     /// @throws IOException also if the response is an error; its text is the message
     public JsonNode get(String path, Duration timeout) throws IOException {
         return ask("GET", path, new byte[0], timeout, JsonApi::answer);
+    }
+
+    Optional<String> textIfSuccessful(String path, Duration timeout) throws IOException {
+        return ask(
+                "GET",
+                path,
+                new byte[0],
+                timeout,
+                (connection, response) -> {
+                    String body = new String(response.readAllBytes(), StandardCharsets.UTF_8);
+                    release(connection, response);
+                    return response.status / 100 == 2 ? Optional.of(body) : Optional.empty();
+                });
     }
 
     /// Sends a POST request.
@@ -74,7 +90,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
     private <T> T ask(String method, String path, byte[] body, Duration timeout, Reader<T> reader)
             throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        HttpConnection connection = CONNECTIONS.to(server, timeout);
+        HttpConnection connection = CONNECTIONS.get().to(server, timeout);
         try {
             HttpConnection.Response response = connection.ask(method, path, body, deadline);
             if (response.status != 404 || olderPaths.isEmpty() || !path.startsWith(paths)) {
@@ -107,7 +123,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
         if (response.isLast()) {
             connection.close();
         } else {
-            CONNECTIONS.keep(connection);
+            CONNECTIONS.get().keep(connection);
         }
     }
 }

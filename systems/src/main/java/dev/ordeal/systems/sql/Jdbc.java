@@ -1,5 +1,6 @@
 package dev.ordeal.systems.sql;
 
+import dev.ordeal.nemesis.jvm.ProcessLocal;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -20,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Connections by the databases' own drivers, of jars that are not on the class path, and statements on them.
 public final class Jdbc {
-    private static final Map<Path, Driver> LOADED = new ConcurrentHashMap<>();
+    private static final ProcessLocal<Map<Path, Driver>> LOADED =
+            new ProcessLocal<>(ConcurrentHashMap::new);
 
     /// Held, because the level of a logger is forgotten with it. What drivers have to say they also throw.
-    private static final Set<Logger> SILENT = ConcurrentHashMap.newKeySet();
+    private static final ProcessLocal<Set<Logger>> SILENT =
+            new ProcessLocal<>(ConcurrentHashMap::newKeySet);
 
     private Jdbc() {}
 
@@ -36,7 +39,7 @@ public final class Jdbc {
         properties.setProperty("user", user);
         properties.setProperty("connectTimeout", timeout);
         Connection connection =
-                LOADED.computeIfAbsent(jar, it -> load(it, driver)).connect(url, properties);
+                LOADED.get().computeIfAbsent(jar, it -> load(it, driver)).connect(url, properties);
         if (connection == null) {
             throw new SQLNonTransientConnectionException("the driver does not know " + url);
         }
@@ -83,7 +86,7 @@ public final class Jdbc {
             Driver driver = (Driver) classes.loadClass(name).getDeclaredConstructor().newInstance();
             Logger logger = Logger.getLogger(driver.getClass().getPackageName());
             logger.setLevel(Level.OFF);
-            SILENT.add(logger);
+            SILENT.get().add(logger);
             return driver;
         } catch (MalformedURLException | ReflectiveOperationException e) {
             throw new IllegalStateException(jar + " has no driver " + name, e);
