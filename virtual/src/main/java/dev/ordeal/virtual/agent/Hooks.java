@@ -70,7 +70,7 @@ public final class Hooks {
     private static final StackWalker STACK =
             StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    /// Whether a class of the JDK is being initialized, or what a process has in its static fields, which its initializer may need.
+    /// Whether a class of the JDK or of an observer is being initialized, or what a process has in its static fields, which its initializer may need.
     /// That happens once in a JVM, and no run may differ by it.
     private static boolean isInitializing() {
         // Most threads are made elsewhere, and a walk takes longer than all else about a new one.
@@ -78,11 +78,15 @@ public final class Hooks {
                 !Thread.currentThread().isVirtual()
                         || Jdk.isPinned()
                         || Simulation.inside().node().statics.isInitializing();
+        boolean keepsClasses = Simulation.inside().node().isObserver;
         return mayBe
                 && STACK.walk(frames ->
                         frames.anyMatch(frame ->
                                 (frame.getMethodName().equals("<clinit>")
-                                                && frame.getDeclaringClass().getModule().isNamed())
+                                                && (keepsClasses
+                                                        || frame.getDeclaringClass()
+                                                                .getModule()
+                                                                .isNamed()))
                                         || frame.getDeclaringClass().equals(ProcessStatics.class)));
     }
 

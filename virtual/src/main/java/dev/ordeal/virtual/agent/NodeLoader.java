@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Loads the classes of one process, so that its static state is its own. Only the first process with a class path searches it and has its
@@ -42,6 +43,11 @@ final class NodeLoader extends URLClassLoader {
             addURL(each.toUri().toURL());
         }
         known = KNOWN.computeIfAbsent(classPath, path -> new ConcurrentHashMap<>());
+    }
+
+    /// The packages of the classes that it has loaded.
+    Stream<String> packages() {
+        return Stream.of(getDefinedPackages()).map(Package::getName);
     }
 
     /// Whether the agent has changed the bytes of this class before.

@@ -50,6 +50,7 @@ public final class VirtualNode extends Node implements Executor {
 
     private List<String> sharedClasses = List.of();
 
+    private KeptClasses classes = new KeptClasses(List.of());
     boolean isObserver;
 
     /// Whether it runs a program, which ends with its last thread. Threads that a test starts are none.
@@ -109,6 +110,11 @@ public final class VirtualNode extends Node implements Executor {
         sharedClasses = packages.stream().map(each -> each + ".").toList();
     }
 
+    /// Lets its program use the classes that it had in an earlier run.
+    public void reuse(KeptClasses kept) {
+        classes = kept;
+    }
+
     /// Lets its looks at the clock take no time. Their number depends on its class path, and on which [shared][#shares] classes an earlier
     /// run has initialized. Neither may change the run of the others.
     public void makeObserver() {
@@ -134,7 +140,7 @@ public final class VirtualNode extends Node implements Executor {
 
     private void run(List<Path> classPath, String program, String... arguments) {
         try {
-            loader = new NodeLoader(classPath, sharedClasses);
+            loader = classes.loader(classPath, sharedClasses);
             Thread.currentThread().setContextClassLoader(loader);
             Hooks.currentThread().setContextClassLoader(loader); // The one that the program sees.
             Method main = loader.loadClass(program).getMethod("main", String[].class);

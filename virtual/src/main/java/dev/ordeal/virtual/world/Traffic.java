@@ -21,6 +21,7 @@ public final class Traffic {
     private final ArrayDeque<Message> last = new ArrayDeque<>();
     private long leftOut;
     private boolean recording;
+    private boolean isUnwanted;
 
     Traffic(Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -28,7 +29,12 @@ public final class Traffic {
 
     /// Keeps the messages from now on.
     public void record() {
-        recording = true;
+        recording = !isUnwanted;
+    }
+
+    /// Nobody will explain this run, so [#record] does nothing.
+    public void neverRecord() {
+        isUnwanted = true;
     }
 
     /// A message that is sent now; null if it is not kept.

@@ -19,6 +19,7 @@ final class InsideRun {
     static final Path FOLDER = Path.of("run");
 
     static final String PLAN = "plan.json";
+    static final String OPTIONS = "options.txt";
     static final String HISTORY = "history.jsonl";
     static final String NODES = "nodes";
 
@@ -28,7 +29,7 @@ final class InsideRun {
     public static void main(String[] arguments) throws IOException {
         try {
             Scenario scenario = PlanJson.read(Files.readString(FOLDER.resolve(PLAN)));
-            carryOut(scenario, Duration.parse(arguments[0]));
+            carryOut(scenario, NodeOptions.read(FOLDER.resolve(OPTIONS)));
         } catch (RuntimeException e) {
             e.printStackTrace();
             Files.writeString(FOLDER.resolve(FAILURE), Failure.inOneLine(e));
@@ -37,10 +38,13 @@ final class InsideRun {
         Runtime.getRuntime().halt(0);
     }
 
-    private static void carryOut(Scenario scenario, Duration startTimeout) throws IOException {
+    private static void carryOut(Scenario scenario, NodeOptions options) throws IOException {
+        Duration startTimeout = options.startTimeout();
         EventLoop loop = new EventLoop();
         ClusterSpec spec =
-                LiveClusters.spec(scenario, FOLDER.resolve(NODES)).withStartTimeout(startTimeout);
+                LiveClusters.spec(scenario, FOLDER.resolve(NODES))
+                        .withStartTimeout(startTimeout)
+                        .allowing(options.allowed());
         try (LiveCluster nodes = LiveClusters.create(scenario.spec().cluster(), spec, loop);
                 HistoryWriter history = new HistoryWriter(FOLDER.resolve(HISTORY))) {
             Runner runner =

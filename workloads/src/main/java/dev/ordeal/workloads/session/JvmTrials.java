@@ -4,7 +4,6 @@ import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.bounds.Bounds;
-import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RunDirectory;
@@ -12,11 +11,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.sim.Coverage;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.sim.Trials;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
@@ -36,25 +31,26 @@ public final class JvmTrials implements Trials {
     public Simulation.Outcome run(Scenario scenario, List<String> checks) {
         SimulatedJvm jvm = SimulatedJvm.idleOrNew(options);
         boolean isNew = jvm.isNew();
-        Simulation.Outcome outcome = run(jvm, scenario, checks, ClusterSpec.START_TIMEOUT);
+        Simulation.Outcome outcome = run(jvm, scenario, checks, NodeOptions.USUAL);
         jvm.release();
         if (isNew || outcome.judgement().violated().isEmpty()) {
             return outcome;
         }
         try (SimulatedJvm fresh = SimulatedJvm.start(options)) {
-            return run(fresh, scenario, checks, ClusterSpec.START_TIMEOUT);
+            return run(fresh, scenario, checks, NodeOptions.USUAL);
         }
     }
 
     /// Carries out a run and judges it. No record stays.
     static Simulation.Outcome run(
-            SimulatedJvm jvm, Scenario scenario, List<String> checks, Duration startTimeout) {
-        RunDirectory directory = temporary();
+            SimulatedJvm jvm, Scenario scenario, List<String> checks, NodeOptions options) {
         try {
+            long nanos = jvm.attempt(scenario, options).nanos();
+            RunDirectory directory = jvm.lastTry();
             OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault());
             directory.write(Session.facts(scenario.spec(), checks, 0, now, "", List.of()));
             CheckPrograms.write(directory, scenario.spec().checkPrograms());
-            long nanos = jvm.run(scenario, startTimeout, directory, null).nanos();
+
             RecordDigests.write(directory);
             RunRecord record = JudgedRun.record(directory);
             Judgement judgement = new Judge().judge(record, Bounds.defaults());
@@ -64,16 +60,6 @@ public final class JvmTrials implements Trials {
         } catch (RuntimeException e) {
             jvm.close();
             throw e;
-        } finally {
-            directory.delete();
-        }
-    }
-
-    private static RunDirectory temporary() {
-        try {
-            return new RunDirectory(Files.createTempDirectory("ordeal-trial"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

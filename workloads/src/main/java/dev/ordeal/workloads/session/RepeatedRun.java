@@ -8,14 +8,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Carries out a run of a [SimulatedJvm] again, in other JVMs, and compares.
 record RepeatedRun(
-        Scenario scenario, Duration startTimeout, SimulatedJvm.Outcome first, boolean isInNewJvm) {
+        Scenario scenario, NodeOptions options, SimulatedJvm.Outcome first, boolean isInNewJvm) {
     private static final String UNREPEATED = "unrepeated.jsonl";
 
     /// Why the same seed gave another run; empty if it gave the same one.
@@ -54,7 +53,7 @@ record RepeatedRun(
             throws IOException {
         RunDirectory again = new RunDirectory(folder);
         try (SimulatedJvm jvm = newJvms.get()) {
-            return jvm.run(scenario, startTimeout, again, steps).equals(first)
+            return jvm.run(scenario, options, again, steps).equals(first)
                     && Files.mismatch(directory.history(), again.history()) < 0;
         }
     }

@@ -69,6 +69,7 @@ public final class Session {
     private List<String> ignored = List.of();
     private List<String> allowed = List.of();
     private boolean ofSearch;
+    private boolean listsItself = true;
 
     /// The part of the scenario that the cluster carries out; null: there is no record.
     private @Nullable Scenario adapted;
@@ -139,6 +140,12 @@ public final class Session {
     /// kind once, over all runs.
     public Session ofSearch() {
         ofSearch = true;
+        return this;
+    }
+
+    /// Leaves the site of all runs to the caller. It takes longer with each run, so whoever makes many writes it less often.
+    public Session unlisted() {
+        listsItself = false;
         return this;
     }
 
@@ -273,6 +280,10 @@ public final class Session {
         return possible;
     }
 
+    private NodeOptions nodeOptions() {
+        return new NodeOptions(startTimeout, allowed);
+    }
+
     private List<String> options() {
         return LiveClusters.options(scenario.spec().cluster(), spec());
     }
@@ -300,14 +311,14 @@ public final class Session {
         boolean isNew = jvm.isNew();
         enter(jvm::kill);
         try {
-            SimulatedJvm.Outcome outcome = jvm.run(possible, startTimeout, directory, null);
+            SimulatedJvm.Outcome outcome = jvm.run(possible, nodeOptions(), directory, null);
             if (endWith(null)) {
                 jvm.close(); // It may have been killed since.
             } else {
                 jvm.release();
             }
             writeNotes(List.of());
-            return new RepeatedRun(possible, startTimeout, outcome, isNew);
+            return new RepeatedRun(possible, nodeOptions(), outcome, isNew);
         } catch (ClusterException e) {
             if (endWith(null)) {
                 if (jvm.cut(directory)) {
@@ -389,7 +400,7 @@ public final class Session {
     /// Tries a variant of the scenario.
     private Verdict verdictOf(Scenario variant) {
         try (SimulatedJvm jvm = newJvm()) {
-            return JvmTrials.run(jvm, variant, checks(variant.spec()), startTimeout)
+            return JvmTrials.run(jvm, variant, checks(variant.spec()), nodeOptions())
                     .judgement()
                     .verdict();
         } catch (ClusterException e) {
@@ -421,6 +432,9 @@ public final class Session {
 
     /// Adds the run to the site of all runs. The next run repairs what goes wrong here, so this run does not fail.
     private void listRun() {
+        if (!listsItself) {
+            return;
+        }
         try {
             ResultsSite.update(List.of(directory));
         } catch (RecordException e) {

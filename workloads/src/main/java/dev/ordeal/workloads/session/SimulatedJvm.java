@@ -17,7 +17,6 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -27,9 +26,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A child process in which runs happen in virtual time, one after the other. It ends with this process. The second run
-/// takes a half to three quarters of the processor time of the first, and is the same as in a new JVM, as far as we know: who reports a
-/// violation has to repeat it in a new one.
+/// A child process in which runs happen in virtual time, one after the other. It ends with this process. It loads the tool
+/// once. A later run is the same as in a new JVM, as far as we know: who reports a violation has to repeat it in a new one.
 final class SimulatedJvm implements AutoCloseable {
     private static final List<String> OPTIONS =
             List.of("-Xss4m", "-XX:+DisplayVMOutputToStderr", "-XX:+ExitOnOutOfMemoryError");
@@ -37,8 +35,15 @@ final class SimulatedJvm implements AutoCloseable {
     /// With which a JVM ends that has no memory left.
     private static final int OUT_OF_MEMORY = 3;
 
-    /// Each run leaves some memory behind, of which ended nodes would have given back a part.
-    private static final int MOST_RUNS = 20;
+    /// A run that needs classes of its own leaves some memory behind.
+    private static final int MOST_LOADINGS = 20;
+
+    /// The kinds of runs.
+    static final String TRY = "try";
+
+    private static final String RECORDED = "recorded";
+
+    private static final String LOG = "jvm.log";
 
     private static final Queue<SimulatedJvm> IDLE = new ConcurrentLinkedQueue<>();
 
@@ -62,6 +67,7 @@ final class SimulatedJvm implements AutoCloseable {
     private final WorkFolder folder;
     private final Process process;
     private int runs;
+    private int loadings;
     private final Writer requests;
     private final BufferedReader answers;
 
@@ -102,7 +108,7 @@ final class SimulatedJvm implements AutoCloseable {
     }
 
     void release() {
-        if (runs < MOST_RUNS && debugging == null) {
+        if (loadings < MOST_LOADINGS && debugging == null) {
             IDLE.add(this);
         } else {
             close();
@@ -117,13 +123,14 @@ final class SimulatedJvm implements AutoCloseable {
     static SimulatedJvm start(List<String> access) {
         List<String> options = new ArrayList<>(OPTIONS);
         options.addAll(access);
+
         WorkFolder folder = WorkFolder.open();
         try {
             String main = SimulatedJvmMain.class.getName();
             List<String> command = ChildJvm.command(options, ChildJvm.classPath(), main);
             ProcessBuilder jvm =
                     new ProcessBuilder(Command.detached(command)).directory(folder.path().toFile());
-            jvm.redirectError(folder.path().resolve("jvm.log").toFile());
+            jvm.redirectError(folder.path().resolve(LOG).toFile());
             return new SimulatedJvm(access, folder, jvm.start());
         } catch (IllegalStateException | IOException e) {
             folder.close();
@@ -136,27 +143,51 @@ final class SimulatedJvm implements AutoCloseable {
     /// @param steps a file for every step; null: none is written
     /// @throws ClusterException if the run failed
     Outcome run(
+            Scenario scenario, NodeOptions options, RunDirectory directory, @Nullable Path steps) {
+        return carryOut(scenario, options, directory, steps);
+    }
+
+    /// Carries out a run that needs no record. Its files are in [#lastTry] until the next run.
+    ///
+    /// @throws ClusterException if the run failed
+    Outcome attempt(Scenario scenario, NodeOptions options) {
+        return carryOut(scenario, options, null, null);
+    }
+
+    RunDirectory lastTry() {
+        return new RunDirectory(folder.path().resolve(InsideRun.FOLDER));
+    }
+
+    private Outcome carryOut(
             Scenario scenario,
-            Duration startTimeout,
-            RunDirectory directory,
+            NodeOptions options,
+            @Nullable RunDirectory directory,
             @Nullable Path steps) {
         Path run = folder.path().resolve(InsideRun.FOLDER);
         runs++;
         try {
-            Folders.delete(run);
+            for (Path left : Folders.list(folder.path())) {
+                if (!left.endsWith(LOG)) {
+                    Folders.delete(left);
+                }
+            }
             Files.createDirectories(run);
             Files.writeString(run.resolve(InsideRun.PLAN), PlanJson.write(fromAnywhere(scenario)));
+            options.write(run.resolve(InsideRun.OPTIONS));
+            String kind = directory == null ? TRY : RECORDED;
             String file = steps == null ? "" : steps.toAbsolutePath().toString();
             long at = debugging == null ? -1 : debugging.atNanos();
-            requests.write(
-                    "%s %s %s %s%n".formatted(scenario.spec().seed(), startTimeout, at, file));
+            requests.write("%s %s %s %s%n".formatted(scenario.spec().seed(), kind, at, file));
             requests.flush();
             Outcome outcome = answer();
-            move(run, directory);
+            if (directory != null) {
+                move(run, directory);
+            }
             Path failure = run.resolve(InsideRun.FAILURE);
             if (Files.exists(failure)) {
                 String nodes = run.resolve(InsideRun.NODES).toString();
-                String why = Files.readString(failure).replace(nodes, directory.nodes().toString());
+                String moved = directory == null ? InsideRun.NODES : directory.nodes().toString();
+                String why = Files.readString(failure).replace(nodes, moved);
                 throw new ClusterException(why);
             }
             return outcome;
@@ -229,6 +260,7 @@ final class SimulatedJvm implements AutoCloseable {
                 debugging.waits().run();
             }
             if (words[0].equals("over")) {
+                loadings += Boolean.parseBoolean(words[3]) ? 0 : 1;
                 return new Outcome(words[1], Long.parseLong(words[2]));
             }
         }
@@ -241,7 +273,7 @@ final class SimulatedJvm implements AutoCloseable {
         }
         throw new ClusterException(
                 "the JVM of the simulation ended with exit code %s: %s"
-                        .formatted(exitCode, lastLine(folder.path().resolve("jvm.log"))));
+                        .formatted(exitCode, lastLine(folder.path().resolve(LOG))));
     }
 
     private int exitCode() {

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.session;
 
 import dev.ordeal.virtual.agent.ChildJvm;
 import dev.ordeal.virtual.agent.Debugger;
+import dev.ordeal.virtual.agent.KeptClasses;
 import dev.ordeal.virtual.agent.Simulation;
 import dev.ordeal.virtual.agent.Uncontrolled;
 import dev.ordeal.virtual.agent.VirtualNode;
@@ -30,6 +31,22 @@ final class SimulatedJvmMain {
                     "com.fasterxml.jackson.core",
                     "com.fasterxml.jackson.databind");
 
+    /// What these keep in static fields is constant, a cache, or a [ProcessLocal][dev.ordeal.nemesis.jvm.ProcessLocal]. Nobody knows that of
+    /// plugins and of the libraries of clients.
+    private static final List<String> STATELESS =
+            List.of(
+                    "dev.ordeal.checker",
+                    "dev.ordeal.nemesis",
+                    "dev.ordeal.node",
+                    "dev.ordeal.results",
+                    "dev.ordeal.systems",
+                    "dev.ordeal.workloads",
+                    "ch.qos.logback",
+                    "org.jgrapht",
+                    "org.jspecify",
+                    "org.slf4j",
+                    "org.snakeyaml");
+
     public static void main(String[] arguments) throws InterruptedException {
         PrintStream answers = System.out;
         PrintStream log = System.err;
@@ -38,13 +55,17 @@ final class SimulatedJvmMain {
         }
         LinkedBlockingQueue<String> requests = new LinkedBlockingQueue<>();
         Thread.ofPlatform().daemon().name("requests").start(() -> read(requests));
+        KeptClasses classes = new KeptClasses(STATELESS);
         while (true) {
-            // The seed, the time for the nodes to start, when a debugger is let in (-1: never),
-            // and the file for the steps, if there is one.
+            // The seed, the kind of run, when a debugger is let in (-1: never), and the file for
+            // the steps, if there is one.
             String[] request = requests.take().split(" ", 4);
             Simulation simulation = new Simulation(Long.parseLong(request[0]));
             if (!request[3].isEmpty()) {
                 simulation.world.recordSteps(Path.of(request[3]));
+            }
+            if (request[1].equals(SimulatedJvm.TRY)) {
+                simulation.world.net.traffic.neverRecord();
             }
             long debuggedAt = Long.parseLong(request[2]);
             if (debuggedAt >= 0) {
@@ -60,8 +81,9 @@ final class SimulatedJvmMain {
             VirtualNode ordeal = simulation.node("ordeal");
             ordeal.surroundings.output(log::println, log::println);
             ordeal.shares(JSON);
+            ordeal.reuse(classes);
             ordeal.makeObserver();
-            ordeal.main(ChildJvm.classPath(), InsideRun.class.getName(), request[1]);
+            ordeal.main(ChildJvm.classPath(), InsideRun.class.getName());
             try {
                 simulation.run(LONGEST.toNanos());
             } catch (Uncontrolled e) {
@@ -71,12 +93,14 @@ final class SimulatedJvmMain {
             }
             answers.printf(
                     Locale.ROOT,
-                    "over %016x %s%n",
+                    "over %016x %s %s%n",
                     simulation.world.trace(),
-                    simulation.world.nanos());
+                    simulation.world.nanos(),
+                    classes.areKept());
             answers.flush();
-            System.gc(); // The JVM would take more memory before it unloads the classes of ended
-            // nodes.
+            if (!classes.areKept()) {
+                System.gc(); // The JVM would take more memory before it unloads classes.
+            }
         }
     }
 
