@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.run;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.report.RunSummary;
 import dev.ordeal.results.site.ResultsSite;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The runs of several seeds: here, one after the other or, in virtual time, on all cores, or on other machines. Use an instance once.
 final class SeveralRuns {
+    /// The page of all runs takes at most this part of the time, however many there are.
+    private static final int TIME_PER_LISTING = 100;
+
     private final RecordOptions how;
     private final RunCommand command;
     private final boolean keepGoing;
@@ -41,6 +45,7 @@ final class SeveralRuns {
 
     private final List<Run> runs = new ArrayList<>();
     private int failuresInARow;
+    private long nextListingNanos = System.nanoTime();
     private @Nullable Rest rest;
 
     private boolean interrupted;
@@ -99,7 +104,7 @@ final class SeveralRuns {
                     .toList()
                     .forEach(run -> add(run, null));
         }
-        if (open.isEmpty()) {
+        if (open.isEmpty() && runs.isEmpty()) {
             return;
         }
         open.values().forEach(session -> session.directory().delete());
@@ -107,7 +112,17 @@ final class SeveralRuns {
         if (!runs.isEmpty()) {
             new RunDirectory(results.resolve("runs").resolve(runs.getLast().name())).publish();
         }
-        List<Run> unused = new ResultsSite(results).refresh(Set.of());
+        listRuns();
+    }
+
+    private void listRuns() {
+        long began = System.nanoTime();
+        try {
+            List<Run> unused = new ResultsSite(how.results()).refresh(Set.of());
+        } catch (RecordException e) {
+            messages.println("the page of all runs is out of date: " + e.getMessage());
+        }
+        nextListingNanos = began + TIME_PER_LISTING * (System.nanoTime() - began);
     }
 
     private void carryOutElsewhere(Seeds seeds, Campaign machines) throws InterruptedException {
@@ -129,7 +144,8 @@ final class SeveralRuns {
         if (over) {
             throw new CancellationException();
         }
-        Session session = how.begin(scenario, command.repeat(scenario.spec())).ofSearch();
+        Session session =
+                how.begin(scenario, command.repeat(scenario.spec())).ofSearch().unlisted();
         if (scenario.spec().cluster() != ClusterKind.SIM) {
             active.add(session);
             open.put(name(session), session);
@@ -172,6 +188,9 @@ final class SeveralRuns {
     private synchronized boolean add(Run run, @Nullable String host) {
         runs.add(run);
         open.remove(run.name());
+        if (host == null && System.nanoTime() - nextListingNanos >= 0) {
+            listRuns();
+        }
         print(run, host);
         ExitCode code = SeveralResults.code(run);
         failuresInARow = code == ExitCode.FAILED ? failuresInARow + 1 : 0;
