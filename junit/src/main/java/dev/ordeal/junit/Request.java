@@ -22,9 +22,15 @@ record Request(
     /// A test as JUnit knows it.
     ///
     /// @param id JUnit's unique one
+    /// @param classes the outermost first
     /// @param temporary the folder for its [TemporaryFolders]
     /// @param configuration of JUnit, as far as it decides how a test is run
-    record Test(String id, String temporary, Map<String, String> configuration) {
+    record Test(
+            String id,
+            List<String> classes,
+            String method,
+            String temporary,
+            Map<String, String> configuration) {
         private static final String JUPITER = "[engine:junit-jupiter]";
 
         /// JUnit does not list the parameters that a build has set.
@@ -44,7 +50,13 @@ record Request(
             String id = invocation.getParent().orElseThrow().getUniqueId();
             // In a suite, the id begins with that of the suite.
             return new Test(
-                    id.substring(id.lastIndexOf(JUPITER)), temporary.toString(), configuration);
+                    id.substring(id.lastIndexOf(JUPITER)),
+                    invocation.getRequiredTestInstances().getAllInstances().stream()
+                            .map(instance -> instance.getClass().getName())
+                            .toList(),
+                    invocation.getRequiredTestMethod().toString(),
+                    temporary.toString(),
+                    configuration);
         }
     }
 

@@ -46,6 +46,9 @@ final class VirtualTest {
 
     static final ObjectMapper JSON = new ObjectMapper();
 
+    /// Why tests have a [BareLifeCycle], by their ids.
+    private static final Map<String, Throwable> FAILED_EXTENSIONS = new HashMap<>();
+
     private final Request request;
 
     /// The seed of the turns that threads take.
@@ -54,6 +57,7 @@ final class VirtualTest {
     private Shared shared;
     private final List<String> printed = Collections.synchronizedList(new ArrayList<>());
     private final Ordeal ordeal;
+    private final VirtualInvocation invocation;
     private @Nullable Throwable failure;
 
     /// What the threads of the first run shared.
@@ -76,6 +80,7 @@ final class VirtualTest {
         this.schedule = schedule;
         this.shared = shared;
         this.ordeal = new Ordeal(request.seed(), Path.of(request.folder()), null, true);
+        this.invocation = new VirtualInvocation(ordeal);
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -91,10 +96,7 @@ final class VirtualTest {
             Shared shared = warm.get(test);
             if (shared == null) {
                 // The JDK does some things once in a JVM. After this, no run is the first.
-                Request first = request.with(0, request.folder() + "/warm", null);
-                VirtualTest warmUp = new VirtualTest(first, 0, Shared.UNKNOWN);
-                var unused = warmUp.run();
-                shared = warmUp.shared;
+                shared = warmUp(request.with(0, request.folder() + "/warm", null));
                 warm.put(test, shared);
             }
             VirtualTest chosen = new VirtualTest(request, schedule(request, shared), shared);
@@ -103,6 +105,17 @@ final class VirtualTest {
         }
         // Threads of the tests may be left.
         Runtime.getRuntime().halt(0);
+    }
+
+    private static Shared warmUp(Request request) throws InterruptedException, IOException {
+        VirtualTest first = new VirtualTest(request, 0, Shared.UNKNOWN);
+        var unused = first.run();
+        boolean again =
+                first.failure != null
+                        && first.invocation.isOfAnExtension(first.failure)
+                        && FAILED_EXTENSIONS.putIfAbsent(request.test().id(), first.failure)
+                                == null;
+        return again ? warmUp(request) : first.shared;
     }
 
     /// The schedule of a seed: its own, unless the test passes with that and fails with a further one.
@@ -136,14 +149,24 @@ final class VirtualTest {
         if (request.races()) {
             simulation.watchRaces(request.explain());
         }
-        VirtualInvocation.due = new VirtualInvocation(ordeal);
+        VirtualInvocation.due = invocation;
+        Throwable ofExtension = FAILED_EXTENSIONS.get(request.test().id());
+        if (ofExtension != null) {
+            printed.add(
+                    "ordeal: this test runs without its extensions, because one fails in virtual time: "
+                            + ofExtension);
+        }
         try (TestClasses classes = new TestClasses(request.races())) {
             simulation.tester().loader = classes;
             Runnable main =
                     () -> {
                         Thread.currentThread().setContextClassLoader(classes);
                         try {
-                            failure = LifeCycle.failureOf(request.test());
+                            if (ofExtension == null) {
+                                failure = LifeCycle.failureOf(request.test());
+                            } else {
+                                new BareLifeCycle(ordeal, request.test()).run(classes);
+                            }
                         } catch (Throwable e) {
                             failure = e;
                         }

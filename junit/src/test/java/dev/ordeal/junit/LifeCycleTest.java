@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +92,41 @@ final class LifeCycleTest {
     void extensionsAndOuterAndInheritedMethodsComeBeforeANestedTest() {
         assertThat(failure(Outer.class))
                 .hasMessage("[extension, inherited, outer, inner of seed 1]");
+    }
+
+    static final class WithAServer {
+        @RegisterExtension
+        static final BeforeAllCallback SERVER =
+                context -> new ProcessBuilder("true").start().waitFor();
+
+        private final List<String> calls = new ArrayList<>();
+
+        @BeforeEach
+        void outer() {
+            calls.add("outer");
+        }
+
+        @Nested
+        final class Inner {
+            @OrdealTest(repeatable = true)
+            void tells(Ordeal ordeal) {
+                fail(calls + " of seed " + ordeal.seed());
+            }
+        }
+    }
+
+    static final class WithACleanUp {
+        @RegisterExtension
+        final AfterEachCallback cleanUp = context -> new ProcessBuilder("true").start().waitFor();
+
+        @OrdealTest(repeatable = true)
+        void passes() {}
+    }
+
+    @Test
+    void anExtensionMayStartAProcess() {
+        assertThat(failure(WithAServer.class)).hasMessage("[outer] of seed 1");
+        assertThat(failures(WithACleanUp.class, Map.of())).isEmpty();
     }
 
     static final class OneInstance {
