@@ -39,11 +39,15 @@ record DoubtfulAnswers(
         }
         List<SecondReading> strong =
                 history.doubts().readings().stream().filter(this::doubtsAValidHistory).toList();
-        if (!strong.isEmpty()
-                && check.apply(history.doubts().under(strong), bounds).verdict()
-                        instanceof Verdict.Violated violated) {
-            return finding.with(
-                    undecided(strong, defaults() + NO_VIOLATION, rules(strong), violated));
+        for (List<SecondReading> readings : combinations(strong)) {
+            boolean complete =
+                    strong.stream().allMatch(one -> readings.stream().anyMatch(one::excludes));
+            if (complete
+                    && check.apply(history.doubts().under(readings), bounds).verdict()
+                            instanceof Verdict.Violated violated) {
+                return finding.with(
+                        undecided(readings, defaults() + NO_VIOLATION, rules(readings), violated));
+            }
         }
         return finding;
     }
@@ -59,7 +63,7 @@ record DoubtfulAnswers(
 
     private Verdict unlessExplained(Verdict.Violated violated) {
         long start = System.nanoTime();
-        for (List<SecondReading> readings : combinations()) {
+        for (List<SecondReading> readings : combinations(history.doubts().readings())) {
             Duration rest = bounds.time().minusNanos(System.nanoTime() - start);
             if (!rest.isPositive()) {
                 return undecided(readings, rules(readings) + NOT_DECIDED, defaults(), violated);
@@ -82,9 +86,9 @@ record DoubtfulAnswers(
     }
 
     /// All that the user could say, the shortest first.
-    private List<List<SecondReading>> combinations() {
+    private static List<List<SecondReading>> combinations(List<SecondReading> readings) {
         List<List<SecondReading>> combinations = new ArrayList<>(List.of(List.of()));
-        for (SecondReading reading : history.doubts().readings()) {
+        for (SecondReading reading : readings) {
             for (List<SecondReading> others : List.copyOf(combinations)) {
                 if (others.stream().noneMatch(reading::excludes)) {
                     combinations.add(Stream.concat(others.stream(), Stream.of(reading)).toList());

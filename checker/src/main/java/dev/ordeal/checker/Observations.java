@@ -78,7 +78,10 @@ final class Observations {
             case VALUE, ELEMENTS, ENTRIES, NUMBER, TRUTH -> answer != Values.NONE;
             case RECEIPT, REMOVAL -> false;
             case SUM -> answered || (answer > Values.ABSENT && !f.equals("add"));
-            case SUCCESS -> f.matches("add|remove") ? answered : !f.matches("transfer|n?ack");
+            case SUCCESS ->
+                    f.matches("add|remove")
+                            ? answered
+                            : !f.matches("transfer|n?ack|release|unlock|refresh|renew");
             case STEPS ->
                     history.argument(i) instanceof List<?> steps
                             && steps.stream()

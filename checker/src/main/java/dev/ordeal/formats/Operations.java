@@ -1,6 +1,7 @@
 package dev.ordeal.formats;
 
 import dev.ordeal.checker.answers.Fields;
+import dev.ordeal.checker.answers.SideField;
 import dev.ordeal.checker.answers.Status;
 import dev.ordeal.checker.answers.UserRules;
 import dev.ordeal.checker.history.Denial;
@@ -222,16 +223,21 @@ final class Operations {
             output = null;
         }
         Set<String> flags = output == null ? unknownFlags(fields, request) : Set.of();
-        if (!flags.isEmpty() || needsTheTable(fields, request)) {
+        Set<String> sides = sideFields(fields, request);
+        if (!flags.isEmpty() || !sides.isEmpty() || needsTheTable(fields, request)) {
             Map<String, @Nullable Object> answer = new LinkedHashMap<>(fields);
             answer.entrySet()
                     .removeIf(field ->
                             !isNamed(request, field.getKey())
                                     && !flags.contains(field.getKey())
+                                    && !sides.contains(field.getKey())
                                     && !status.knows(field.getKey(), field.getValue()));
             if (answer(output, fields, request) instanceof Result.Value(Object value)
                     && (value != null || flags.isEmpty())) {
                 answer.put("result", value);
+            }
+            if (!sides.isEmpty()) {
+                answer.putIfAbsent("ok", true);
             }
             return new Response("ok", new Result.Value(answer), null, false);
         }
@@ -297,9 +303,23 @@ final class Operations {
                 .collect(Collectors.toSet());
     }
 
+    private Set<String> sideFields(Map<String, @Nullable Object> fields, Request request) {
+        Reply reply = vocabulary.replies().get(request.f);
+        if (versioned || (reply != Reply.SUCCESS && reply != Reply.GRANT)) {
+            return Set.of();
+        }
+        return fields.keySet().stream()
+                .filter(name -> fields.get(name) != null && !Fields.matches(name, CONTENT))
+                .filter(name ->
+                        new SideField(name, fields.get(name)).belongsToAnswer(reply == Reply.GRANT))
+                .collect(Collectors.toSet());
+    }
+
     private boolean isNamed(Request request, String field) {
         UserRules own = rules.get(request.f);
-        return own != null && own.names(field);
+        // The value in the line of a change is its argument.
+        boolean argument = request.value != null && Fields.matches(field, VALUE);
+        return own != null && own.names(field) && !argument;
     }
 
     /// Whether a response has nothing but a status, and the value stands beside it.

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -86,6 +87,34 @@ final class AnswersTest {
                 .isEqualTo("valid");
         assertThat(Recorded.judge(read(text + "71\n", check), check).verdict().sentence())
                 .contains("skipped");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    lock | epoch   | lock,,9; unlock,,; lock,,4      | lock.epoch=token       | violated
+                    kv   | status  | put,5,200; cas,"[5,6]",409      | cas.status=409:refused | violated
+                    kv   | done    | put,5,true; cas,"[5,6]",false   | cas.done=false:refused | violated
+                    kv   | prev    | put,5,; cas,"[4,6]",5           | cas.prev=old           | valid
+                    """)
+    void aSideFieldMayBeAColumn(
+            String model, String column, String rows, String rule, String verdict)
+            throws IOException {
+        StringBuilder table = new StringBuilder("client,start,end,op,value," + column + "\n");
+        int time = 0;
+        for (String row : rows.split("; ", -1)) {
+            time += 10;
+            table.append("a,%s,%s,%s\n".formatted(time, time + 5, row));
+        }
+        String check = "linearizable " + model;
+
+        Verdict open = Recorded.judge(read(table.toString(), check), check).verdict();
+        assertThat(open.label()).isEqualTo("undecided");
+        assertThat(open.sentence()).contains(rule);
+        assertThat(Recorded.judge(read(table.toString(), check, rule), check).verdict().label())
+                .isEqualTo(verdict);
     }
 
     @Test

@@ -4,7 +4,9 @@ import dev.ordeal.checker.answers.Meaning.Bare;
 import dev.ordeal.checker.answers.Meaning.Changed;
 import dev.ordeal.checker.answers.Meaning.Found;
 import dev.ordeal.checker.answers.Meaning.Value;
+import dev.ordeal.checker.answers.SecondReading.Weight;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +26,14 @@ public final class AnswerTable {
     /// An ETag, or the id of a message or a lease.
     private static final Pattern ID = Pattern.compile("(?=.*\\d)\\S+");
 
+    /// The usual errors of transactions and connections. A revision may look the same.
+    private static final Pattern SQLSTATE =
+            Pattern.compile(
+                    "08[0P]0\\d|235[01]\\d|25[0P]0\\d|4000[0-3]|53[1-4]00|55P03|57014|57P0\\d");
+
+    /// Each is tried with all others, and a map may have any number of fields.
+    private static final int MAX_SUGGESTED = 6;
+
     final String f;
     final Row row;
     final UserRules rules;
@@ -31,14 +41,19 @@ public final class AnswerTable {
     /// Only [SecondReading] looks at them.
     final Set<Shape> shapes = EnumSet.noneOf(Shape.class);
 
+    /// The second readings that single answers have.
+    final Set<SecondReading> suggested = new LinkedHashSet<>();
+
     /// @throws IllegalArgumentException if the user's rule is not for such an operation
     public AnswerTable(String f, Row row, UserRules rules) {
         boolean fits =
                 switch (rules.convention) {
-                    case "new" -> row == Row.SUM || row == Row.LOCK;
+                    case "new" -> row == Row.SUM || row == Row.LOCK || row == Row.CAS;
                     case "old" -> row == Row.SUM || row == Row.CAS || row == Row.DELETE;
                     case "found" -> row == Row.DELETE;
-                    case "count", "errno" -> !row.shows();
+                    case "count", "errno", "sqlstate" -> !row.shows();
+                    case "number" -> row == Row.ID;
+                    case "bytes" -> row == Row.READ || row == Row.SWAP;
                     case "value" -> row.shows() || row.isOwn();
                     default -> true;
                 };
@@ -46,6 +61,13 @@ public final class AnswerTable {
             throw new IllegalArgumentException(
                     "--answers %s=%s is not for this operation".formatted(f, rules.convention));
         }
+
+        rules.sides.forEach((path, role) -> {
+            if (row != (role.equals("token") ? Row.LOCK : Row.CAS)) {
+                throw new IllegalArgumentException(
+                        "--answers %s.%s=%s is not for this operation".formatted(f, path, role));
+            }
+        });
 
         this.f = f;
         this.row = row;
@@ -63,13 +85,24 @@ public final class AnswerTable {
     }
 
     public Meaning meaning(Request request, @Nullable Object answer) {
-        Meaning meaning = new Wrapping(row, rules, request, shapes).open(answer);
+        Meaning meaning = new Wrapping(this, row, rules, request).open(answer);
+        if (row == Row.READ || row == Row.SWAP || row == Row.ID) {
+            meaning =
+                    switch (meaning) {
+                        case Bare(Object value) -> new Bare(decoded(request, value));
+                        case Value(Object value) -> new Value(decoded(request, value));
+                        default -> meaning;
+                    };
+        }
         if (meaning instanceof Bare(Object bare)) {
             meaning = row.shows() ? shown(request, bare) : changed(request, bare);
         } else if (meaning instanceof Status status) {
             said(status);
         } else if (row != Row.DELETE) {
             said(Status.DONE);
+        }
+        if (row.isConditional() || meaning == Status.UNKNOWN) {
+            meaning = withSideFields(request, answer, meaning);
         }
         boolean error = meaning == Status.UNKNOWN || meaning == Status.REFUSED;
         return switch (rules.convention) {
@@ -78,6 +111,78 @@ public final class AnswerTable {
             case "found" -> meaning == Status.DONE ? new Changed() : meaning;
             default -> meaning;
         };
+    }
+
+    void suggest(Weight weight, String rule) {
+        if (suggested.size() < MAX_SUGGESTED) {
+            suggested.add(new SecondReading(f, rule, weight));
+        }
+    }
+
+    /// A value that was read. One that nobody wrote may be bytes, or stand for nothing, as Go's zero values do.
+    private @Nullable Object decoded(Request request, @Nullable Object value) {
+        if (row == Row.ID) {
+            return id(value);
+        }
+        if (rules.convention.equals("bytes")) {
+            return Bytes.decoded(value);
+        }
+        if (value != null && !request.isValue(value)) {
+            Object text = Bytes.decoded(value);
+            if (value.equals("") || value.equals(0L) || value.equals(-1L)) {
+                suggest(Weight.USUAL, "=" + UserRules.spelling(value) + ":absent");
+            } else if (!value.equals(text)
+                    && (request.isValue(text) || request.isValue(Status.bare(text)))) {
+                suggest(Weight.USUAL, "=bytes");
+            }
+        }
+        return value;
+    }
+
+    /// One driver answers an id as 7, and another as "7".
+    private @Nullable Object id(@Nullable Object value) {
+        if (value instanceof List<?> ids
+                && ids.stream().map(Status::bare).allMatch(Long.class::isInstance)) {
+            return ids.stream().map(this::id).toList();
+        }
+        if (value instanceof String text && Status.bare(text) instanceof Long number) {
+            if (rules.convention.equals("number")) {
+                return number;
+            }
+            if (f.equals("generate") && text.equals(number.toString())) {
+                suggest(Weight.STRONG, "=number");
+            }
+        }
+        return value;
+    }
+
+    private Meaning withSideFields(Request request, @Nullable Object answer, Meaning usual) {
+        Fields fields = Fields.of(answer instanceof Map<?, ?> map ? map : Map.of());
+        Map<String, @Nullable Object> parts = UserRules.parts(answer);
+        parts.put("", answer);
+        boolean done = usual == Status.DONE || usual instanceof Changed;
+        Meaning meaning = usual;
+        for (String path : parts.keySet()) {
+            Object part = parts.get(path);
+            String role = rules.sides.get(path);
+            if (role == null) {
+                if (rules.sides.isEmpty()
+                        && !rules.names(path.split("\\.", 2)[0])
+                        && Wrapping.isScalar(part)
+                        && rules.outcome(path, part) == null) {
+                    new SideField(path, part).suggest(this, request, fields, usual);
+                }
+            } else if (role.equals("token")) {
+                if (done && Status.bare(part) instanceof Long token) {
+                    meaning = new Value(Map.of("token", token));
+                }
+            } else if (usual == Status.MISMATCH) {
+                meaning = new Found(part);
+            } else if (done && !role.equals("actual")) {
+                meaning = role.equals("old") ? found(request, part) : left(request, part);
+            }
+        }
+        return meaning;
     }
 
     /// The meaning of a return without an answer.
@@ -121,36 +226,35 @@ public final class AnswerTable {
             return OptionalLong.of(number);
         }
         if (!(Status.bare(answer) instanceof Long number)
-                || Shape.of(number) != Shape.OTHER_NUMBER
-                || rules.convention.equals("ignored")) {
+                || number <= 1
+                || rules.convention.matches("ignored|http")) {
+            return OptionalLong.empty();
+        }
+        if (row != Row.WRITE && number >= 400 && Shape.of(number) == Shape.HTTP_CODE) {
             return OptionalLong.empty();
         }
         if (request.isValue(answer) || request.isValue(number)) {
             if (row != Row.WRITE || number.equals(Status.bare(request.argument()))) {
                 return OptionalLong.empty();
             }
-            shapes.add(Shape.REVISION_OR_VALUE);
+            suggest(Weight.USUAL, "=ignored");
         }
         return OptionalLong.of(number);
     }
 
     /// The options that could explain an unclear answer.
     public String advice(Request request, @Nullable Object answer) {
-        Meaning inside = new Wrapping(row, rules, request, shapes).open(answer);
+        Meaning inside = new Wrapping(this, row, rules, request).open(answer);
         return UserRules.advice(
                 f, row, request, inside instanceof Bare(Object bare) ? bare : answer);
     }
 
     private Meaning shown(Request request, @Nullable Object answer) {
         Value value = new Value(answer);
-        if (answer == null || request.isValue(answer)) {
+        if (answer == null || answer.equals("") || request.isValue(answer)) {
             return value;
         }
         return switch (answer) {
-            case String text when text.isEmpty() -> {
-                shapes.add(Shape.BLANK);
-                yield value;
-            }
             case String text
                     when WordsForNothing.isNothing(text)
                             || WordsForNothing.namesAMissingKey(text) ->
@@ -164,8 +268,8 @@ public final class AnswerTable {
             // The clients of PHP answer so.
             case Boolean truth when !truth && !request.isValue(true) ->
                     row == Row.READ ? Status.ABSENT : Status.REFUSED;
-            case Long code when code == -1 -> {
-                shapes.add(Shape.NEGATIVE);
+            case Long code when code == -1 && row == Row.ID -> {
+                suggest(Weight.USUAL, "=-1:failed");
                 yield value;
             }
             case Long code when code >= 400 && Shape.of(code) == Shape.HTTP_CODE -> {
@@ -190,6 +294,14 @@ public final class AnswerTable {
                 answer != null
                         && (row == Row.WRITE || row == Row.DELETE || row == Row.CAS)
                         && (request.isValue(recorded) || request.isValue(answer));
+        if (!isValue && !echo && SQLSTATE.matcher(String.valueOf(recorded)).matches()) {
+            shapes.add(Shape.SQLSTATE);
+            if (rules.convention.equals("sqlstate")) {
+                return String.valueOf(recorded).matches("08...|40003|57P..")
+                        ? Status.UNKNOWN
+                        : Status.REFUSED;
+            }
+        }
         if (answer instanceof String text && !isValue && !echo) {
             Matcher tag = TAG.matcher(text);
             if (tag.matches()) {
@@ -207,6 +319,11 @@ public final class AnswerTable {
         if (rules.convention.equals("old") && (row == Row.CAS || row == Row.DELETE)) {
             return found(request, answer == null ? null : recorded);
         }
+        if (rules.convention.equals("new") && row == Row.CAS) {
+            return answer == null || answer.equals(false)
+                    ? Status.MISMATCH
+                    : left(request, recorded);
+        }
         if (answer == null) {
             shapes.add(Shape.NULL);
             return Objects.requireNonNullElse(rules.outcome("", null), Status.DONE);
@@ -223,9 +340,9 @@ public final class AnswerTable {
             }
         }
         if (isValue && !echo && row != Row.WRITE) {
-            boolean replacement =
-                    request.argument() instanceof List<?> pair && pair.indexOf(recorded) == 1;
-            return replacement ? Status.DONE : found(request, recorded);
+            return row == Row.CAS && request.isReplacement(recorded)
+                    ? Status.DONE
+                    : found(request, recorded);
         }
         boolean modelReads =
                 (row == Row.TRANSACTION || row == Row.OWN_CHANGE) && !(answer instanceof String);
@@ -250,6 +367,11 @@ public final class AnswerTable {
         return Objects.toString(value).equals(Objects.toString(request.expected()))
                 ? Status.DONE
                 : new Found(value);
+    }
+
+    /// The answer is what the key holds afterwards.
+    private static Meaning left(Request request, @Nullable Object value) {
+        return request.isReplacement(value) ? Status.DONE : new Found(value);
     }
 
     private Meaning truth(boolean truth) {

@@ -35,7 +35,7 @@ public record Fields(Map<String, @Nullable Object> all) {
     private static final String HTTP = "http(status)?code|httpstatus|responsecode";
 
     static final String ANY_CODE = "status(code)?|code";
-    private static final String CODE = ANY_CODE + "|outcome|grpc(status|code)|" + HTTP;
+    static final String CODE = ANY_CODE + "|outcome|grpc(status|code)|" + HTTP;
     private static final String STATUS = CODE + "|ok|committed|acked|acknowledged|" + COMPARED;
     private static final int MAX_REMEMBERED = 1_000;
 

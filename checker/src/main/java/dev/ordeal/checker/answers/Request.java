@@ -1,5 +1,7 @@
 package dev.ordeal.checker.answers;
 
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What clients asked for. Beside the answer, this is all that the table knows.
@@ -8,6 +10,13 @@ public interface Request {
 
     /// The value that a conditional write must find.
     @Nullable Object expected();
+
+    /// Whether this is the value that a conditional write puts there.
+    default boolean isReplacement(@Nullable Object value) {
+        Object sent =
+                argument() instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : argument();
+        return Objects.equals(Status.bare(value), Status.bare(sent));
+    }
 
     /// By how much it changes a counter.
     long amount();

@@ -1,7 +1,6 @@
 package dev.ordeal.checker.answers;
 
 import static dev.ordeal.checker.answers.Shape.ABSENT;
-import static dev.ordeal.checker.answers.Shape.BLANK;
 import static dev.ordeal.checker.answers.Shape.DONE;
 import static dev.ordeal.checker.answers.Shape.ECHO;
 import static dev.ordeal.checker.answers.Shape.FALSE;
@@ -15,7 +14,6 @@ import static dev.ordeal.checker.answers.Shape.NULL;
 import static dev.ordeal.checker.answers.Shape.ONE;
 import static dev.ordeal.checker.answers.Shape.OTHER_NUMBER;
 import static dev.ordeal.checker.answers.Shape.REFUSED;
-import static dev.ordeal.checker.answers.Shape.STATUS_ZERO;
 import static dev.ordeal.checker.answers.Shape.TRUE;
 import static dev.ordeal.checker.answers.Shape.VALUE;
 import static dev.ordeal.checker.answers.Shape.ZERO;
@@ -43,9 +41,14 @@ public record SecondReading(String f, String rule, Weight weight) {
 
     /// Whether the user could not say both.
     public boolean excludes(SecondReading other) {
-        return f.equals(other.f)
-                && Stream.of(rule, other.rule)
-                        .allMatch(each -> UserRules.CONVENTIONS.contains(each.substring(1)));
+        return f.equals(other.f) && subject().equals(other.subject());
+    }
+
+    private String subject() {
+        if (UserRules.CONVENTIONS.contains(rule.substring(1))) {
+            return "convention";
+        }
+        return rule.matches(".+=(token|old|new|actual)") ? "side field" : rule;
     }
 
     /// Those for the answers that these tables have read.
@@ -66,7 +69,11 @@ public record SecondReading(String f, String rule, Weight weight) {
             boolean statuses = some(HTTP_CODE) && !some(ONE, OTHER_NUMBER, NEGATIVE);
             boolean codes = some(ZERO) && !some(ONE, TRUE, DONE, HTTP_CODE);
             String errno = onlyZeros() ? "=0:done" : "=errno";
-            usual("=http", some(STATUS_ZERO));
+            readings.addAll(table.suggested);
+            add(
+                    some(DONE, TRUE, NULL, MISSING) ? Weight.STRONG : Weight.USUAL,
+                    "=sqlstate",
+                    some(Shape.SQLSTATE));
             usual(".ok=status", some(NOT_OK) && table.row != Row.WRITE);
             if (table.row.isConditional()) {
                 boolean nulls =
@@ -80,15 +87,7 @@ public record SecondReading(String f, String rule, Weight weight) {
                         nulls && (tokens || some(TRUE, DONE)));
             }
             switch (table.row) {
-                case READ -> {
-                    usual("=http", statuses);
-                    usual("=blank:absent", some(BLANK));
-                    usual("=-1:absent", some(NEGATIVE));
-                }
-                case ID -> {
-                    add(Weight.STRONG, ".id=value", some(Shape.ID_AMONG_FIELDS));
-                    usual("=-1:failed", some(NEGATIVE));
-                }
+                case READ -> usual("=http", statuses);
                 case WRITE -> {
                     Weight weight =
                             some(TRUE, DONE, MISSING, NULL, ECHO) ? Weight.USUAL : Weight.STRONG;
@@ -97,7 +96,6 @@ public record SecondReading(String f, String rule, Weight weight) {
                     usual("=http", statuses);
                     usual(some(ZERO) ? "=errno" : "=count", some(NEGATIVE));
                     usual("=null:refused", some(NULL) && some(DONE) && !some(VALUE));
-                    usual("=ignored", some(Shape.REVISION_OR_VALUE));
                 }
                 case DELETE -> {
                     boolean values = some(VALUE) && !some(NO_VALUE);
@@ -110,6 +108,7 @@ public record SecondReading(String f, String rule, Weight weight) {
                     add(Weight.STRONG, "=found", some(ABSENT) && some(DONE, MISSING, NULL));
                     usual("=true:done", some(TRUE) && !some(FALSE, ABSENT));
                     usual("=0:done", codes);
+                    usual("=http", statuses);
                     usual(
                             "=ignored",
                             some(OTHER_NUMBER)
@@ -143,8 +142,16 @@ public record SecondReading(String f, String rule, Weight weight) {
                             !some(DONE, REFUSED)
                                     && some(VALUE, OTHER_NUMBER)
                                     && (table.f.equals("cas") || some(NULL)));
-                    usual("=count", some(OTHER_NUMBER) && some(VALUE, HTTP_CODE) && some(NO_VALUE));
-                    usual("=http", statuses && some(ZERO));
+                    add(
+                            some(OTHER_NUMBER) ? Weight.USUAL : Weight.WEAK,
+                            "=new",
+                            table.f.equals("cas") && some(VALUE) && !some(TRUE, DONE, NO_VALUE));
+                    usual(
+                            "=count",
+                            some(OTHER_NUMBER)
+                                    && some(VALUE, HTTP_CODE)
+                                    && (some(NO_VALUE) || !some(NULL)));
+                    usual("=http", statuses);
                 }
                 case LOCK -> {
                     boolean strong = some(ZERO) && (zeroReleases || onlyZeros());

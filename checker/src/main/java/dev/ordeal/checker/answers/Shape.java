@@ -6,7 +6,7 @@ import java.util.Set;
 enum Shape {
     MISSING,
     NULL,
-    BLANK,
+
     TRUE,
     FALSE,
     ZERO,
@@ -24,9 +24,7 @@ enum Shape {
     DONE,
     ABSENT,
     REFUSED,
-    STATUS_ZERO,
-    ID_AMONG_FIELDS,
-    REVISION_OR_VALUE,
+    SQLSTATE,
     NOT_OK;
 
     private static final Set<Long> HTTP =

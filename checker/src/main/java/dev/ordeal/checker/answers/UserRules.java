@@ -18,9 +18,23 @@ public final class UserRules {
     private static final Pattern RULE =
             Pattern.compile("([^.=]+)(?:\\.([^=]+))?=(?:(.*):)?\\s*(\\w+)");
     static final List<String> CONVENTIONS =
-            List.of("default", "ignored", "value", "new", "old", "count", "errno", "http", "found");
+            List.of(
+                    "default",
+                    "ignored",
+                    "value",
+                    "new",
+                    "old",
+                    "count",
+                    "errno",
+                    "http",
+                    "found",
+                    "sqlstate",
+                    "bytes",
+                    "number");
     private static final List<String> ROLES =
-            List.of("value", "found", "done", "refused", "status", "ignored");
+            List.of(
+                    "value", "found", "done", "refused", "status", "ignored", "token", "old", "new",
+                    "actual");
     private static final Map<String, Status> OUTCOMES =
             new TreeMap<>(
                     Map.of(
@@ -42,6 +56,9 @@ public final class UserRules {
 
     /// What each field is, by its path.
     final Map<String, String> roles = new LinkedHashMap<>();
+
+    /// The same for [SideField]s, which add to what the rest of the answer says.
+    final Map<String, String> sides = new LinkedHashMap<>();
 
     /// What single answers mean, by the path of their field, which may be empty, and by their [#spelling].
     final Map<String, Map<String, Status>> outcomes = new LinkedHashMap<>();
@@ -79,6 +96,9 @@ public final class UserRules {
                             OUTCOMES.get(lastWord(rule, OUTCOMES.keySet())));
         } else if (path.isEmpty()) {
             convention = lastWord(rule, CONVENTIONS);
+        } else if (rule.group(4).matches("token|old|new|actual")) {
+            sides.put(path, rule.group(4));
+            return;
         } else {
             roles.put(path, lastWord(rule, ROLES));
         }
@@ -98,7 +118,7 @@ public final class UserRules {
 
     /// Whether a rule is about this field.
     public boolean names(String field) {
-        return fields.contains(field);
+        return fields.contains(field) || sides.containsKey(field);
     }
 
     @Nullable Status outcome(String path, @Nullable Object answer) {

@@ -4,6 +4,7 @@ import dev.ordeal.checker.answers.Meaning.Bare;
 import dev.ordeal.checker.answers.Meaning.Changed;
 import dev.ordeal.checker.answers.Meaning.Found;
 import dev.ordeal.checker.answers.Meaning.Value;
+import dev.ordeal.checker.answers.SecondReading.Weight;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,9 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Opens what clients and drivers put around an answer: `{"status": 200, "value": 3}`, `{"rows": [{"v": 3}]}`, `[3, true]`. What it does
 /// not know stays [Bare].
-///
-/// @param shapes collects those that have a second reading
-record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
+record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
     private static final String COUNTS = Fields.ROWS + "|" + Fields.CHANGED;
     private static final String KEY_COUNTS = COUNTS + "|n|count";
     private static final String RESULT = "result|data";
@@ -25,7 +24,7 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
     private static final String KEY = "id|k|key|name|account(id)?";
 
     /// What only a change gets that was done.
-    private static final String RECEIPT =
+    static final String RECEIPT =
             Fields.REVISION + "|etag|(version|message|inserted|lease)?id|offset|index|seq(uence)?";
 
     static boolean isScalar(@Nullable Object answer) {
@@ -48,6 +47,8 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
             return new Bare(answer);
         }
         return switch (answer) {
+            case Map<?, ?> node when "Buffer".equals(node.get("type")) ->
+                    new Bare(Bytes.decoded(node.get("data")));
             case Map<?, ?> map -> map(map, Fields.of(map).without(rules.roles.keySet()));
             case List<?> list -> list(list);
             case null, default -> new Bare(answer);
@@ -166,13 +167,13 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
             return Status.error(answer);
         }
         if (fields.hasStatusZero()) {
-            shapes.add(Shape.STATUS_ZERO);
+            table.suggest(Weight.USUAL, "=http");
             if (rules.convention.equals("http")) {
                 return Status.UNKNOWN;
             }
         }
         if (fields.isOnlyNotOk()) {
-            shapes.add(Shape.NOT_OK);
+            table.shapes.add(Shape.NOT_OK);
             boolean looks =
                     row == Row.READ || row == Row.SWAP || row == Row.EXISTS || row == Row.DELETE;
             return looks ? Status.ABSENT : Status.MISMATCH;
@@ -226,7 +227,7 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
     private Meaning shown(Map<?, ?> answer, Fields fields) {
         Object value = fields.first(Fields.VALUE);
         if (fields.has(Fields.VALUE)) {
-            shapes.add("".equals(value) ? Shape.BLANK : Shape.VALUE);
+
             return value instanceof Map || rules.outcome("", value) != null
                     ? open(value)
                     : new Value(value);
@@ -239,7 +240,7 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
         }
         boolean counted = (row == Row.NUMBER || row == Row.ID) && fields.all().size() == 1;
         if (row == Row.ID && !counted && fields.has("id")) {
-            shapes.add(Shape.ID_AMONG_FIELDS);
+            table.suggest(Weight.STRONG, ".id=value");
         }
         return counted ? new Value(cell(answer)) : new Bare(answer);
     }
@@ -290,7 +291,8 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
                 fields.all().entrySet().stream()
                         .anyMatch(field -> Fields.isStatus(field.getKey(), field.getValue()));
         boolean empty = isOnlyStatus(fields) || (answer.isEmpty() && row != Row.CAS);
-        return receipt || hasStatus || empty ? Status.DONE : new Bare(answer);
+        boolean explained = !Collections.disjoint(fields.all().keySet(), rules.sides.keySet());
+        return receipt || hasStatus || empty || explained ? Status.DONE : new Bare(answer);
     }
 
     /// Whether an unknown field may say more than the status beside it.
@@ -315,6 +317,7 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
                     default -> part instanceof Boolean;
                 };
         return telling
+                && !rules.sides.containsKey(name)
                 && !Fields.isStatus(name, part)
                 && !Fields.matches(name, PARTS)
                 && !Fields.matches(
@@ -391,6 +394,9 @@ record Wrapping(Row row, UserRules rules, Request request, Set<Shape> shapes) {
         }
         if (!(row instanceof Map<?, ?> named)) {
             return row;
+        }
+        if ("Buffer".equals(named.get("type"))) {
+            return Bytes.decoded(named.get("data"));
         }
         Fields columns = Fields.of(named);
         if (columns.has(Fields.VALUE)) {

@@ -202,7 +202,10 @@ final class Answers {
             }
             if (values.isLong(answer)) {
                 long number = values.asLong(answer);
-                return row.shows() && number != -1 && (number < 400 || number > 599);
+                return row.shows()
+                        && number != -1
+                        && (number != 0 || isWritten(answer))
+                        && (number < 400 || number > 599);
             }
             return row.shows()
                     && values.isText(answer)
