@@ -1,7 +1,7 @@
 // Starts a program on a simulated machine: in namespaces of its own, with all of the real file system read-only, and with a filter
 // that hands its system calls to a supervisor. It uses no library, so that it is small and runs on any Linux.
 //
-//   launch -s NUMBER -e NUMBER -f FILTER -h NAME -a ADDRESS -p NUMBER -b SOURCE TARGET … -r SOURCE TARGET … -d DIRECTORY -- PROGRAM ARGUMENTS
+//   launch -s NUMBER -e NUMBER -f FILTER -h NAME -a ADDRESS -p NUMBER -R ROOT -b SOURCE TARGET … -r SOURCE TARGET … -d DIRECTORY -- PROGRAM ARGUMENTS
 //
 //   -s  the process of the supervisor, which starts this one: when it ends, everything here does
 //   -e  the descriptor that becomes the standard output and error
@@ -9,6 +9,7 @@
 //   -h  the name of the machine
 //   -a  its network address, a number of 32 bits in decimal
 //   -p  the process number after which the next ones are given
+//   -R  the files of an image, which take the place of the real file system; the program is root there, with few capabilities
 //   -b  shows SOURCE at TARGET, and lets the program write there; missing directories of TARGET are made where that is possible
 //   -r  the same, but the program can only read there
 //   -d  the directory in which the program starts
@@ -19,6 +20,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include <linux/capability.h>
 #include <linux/errno.h>
 #include <linux/fcntl.h>
 #include <linux/filter.h>
@@ -42,7 +44,7 @@
 #ifndef SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV
 #define SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV (1UL << 5)
 #endif
-#define MOUNTS 64
+#define MOUNTS 512
 
 // --- The kernel ---
 
@@ -155,16 +157,19 @@ static int optional(const char *purpose, const char *path, const char *call_name
 
 static int sysctl(const char *file, const char *value) { return optional("write ", file, "write", put(file, value)); }
 
-// "NUMBER NUMBER 1", one line of a map of users.
-static void identity(char *line, long id) {
+// Writes a number and a space, and returns their end.
+static char *append_number(char *to, long number) {
   char digits[24], *at = digits + sizeof digits;
-  *--at = 0;
-  do *--at = (char)('0' + id % 10); while (id /= 10);
-  size_t size = length(at);
-  memcpy(line, at, size);
-  line[size] = ' ';
-  memcpy(line + size + 1, at, size);
-  memcpy(line + 2 * size + 1, " 1", 3);
+  *--at = ' ';
+  do *--at = (char)('0' + number % 10); while (number /= 10);
+  size_t size = (size_t)(digits + sizeof digits - at);
+  return (char *)memcpy(to, at, size) + size;
+}
+
+static void map_id(const char *file, long inside, long outside) {
+  char line[64];
+  memcpy(append_number(append_number(line, inside), outside), "1", 2);
+  must_put(file, line);
 }
 
 // --- The file system ---
@@ -182,13 +187,25 @@ static void make_directories(char *path) {
   call(__NR_mkdirat, AT_FDCWD, path, 0755);
 }
 
-static void mounts(struct bind *binds, int count) {
+static void mount_proc(const char *at) { must("mount /proc", mount, "proc", at, "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, 0); }
+
+// A user namespace may mount /proc only while it still sees the real one.
+static void enter_root(const char *root) {
+  must_at("show ", root, mount, root, root, 0, MS_BIND, 0);
+  must_at("enter ", root, chdir, root);
+  mount_proc("proc");
+  must_at("enter ", root, pivot_root, ".", ".");
+  must("leave the real file system", umount2, ".", 2 /* MNT_DETACH */);
+}
+
+static void mounts(const char *root, struct bind *binds, int count) {
   must("separate the file system", mount, 0, "/", 0, MS_REC | MS_PRIVATE, 0);
   for (int i = 0; i < count; i++)
     binds[i].tree = must_at("show ", binds[i].source, open_tree, AT_FDCWD, binds[i].source, OPEN_TREE_CLONE | AT_RECURSIVE);
   struct mount_attr readonly = {.attr_set = MOUNT_ATTR_RDONLY};
   must("make the file system read-only", mount_setattr, AT_FDCWD, "/", AT_RECURSIVE, &readonly, sizeof readonly);
-  must("mount /proc", mount, "proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, 0);
+  if (root) enter_root(root);
+  else mount_proc("/proc");
   // The terminals there are the user's. A machine without that directory has none to hide.
   long terminals = call(__NR_mount, "devpts", "/dev/pts", "devpts", MS_NOSUID | MS_NOEXEC, "ptmxmode=0666");
   if (terminals != -ENOENT) checked("mount /dev/pts", "", "mount", terminals);
@@ -381,6 +398,14 @@ static void limits(void) {
   limit(RLIMIT_NOFILE, 1024, 1 << 20);
 }
 
+// Those that entry points need to become another user. Whoever starts the launcher, the program gets no others.
+static void limit_capabilities(void) {
+  const uint64_t kept = 1 << CAP_CHOWN | 1 << CAP_DAC_OVERRIDE | 1 << CAP_FOWNER | 1 << CAP_FSETID | 1 << CAP_KILL | 1 << CAP_SETGID |
+                        1 << CAP_SETUID | 1 << CAP_SETPCAP | 1 << CAP_NET_BIND_SERVICE | 1 << CAP_SYS_CHROOT;
+  for (int each = 0; each < 64 && call(__NR_prctl, PR_CAPBSET_READ, each) >= 0; each++)
+    if (!(kept >> each & 1)) must("drop a capability", prctl, PR_CAPBSET_DROP, each);
+}
+
 // Nothing of the supervisor's surroundings is inherited: descriptors, signals that it ignores or blocks, its mask for new files.
 static void begin_afresh(long output) {
   const char *purpose = "begin afresh";
@@ -438,9 +463,8 @@ static int init(long program) {
 
 static void run(char **program, char **environment) {
   char candidate[4096];
-  if (program[0][0] == '/' || program[0][0] == '.') {
-    fail("start ", program[0], "execve", call(__NR_execve, program[0], program, environment));
-  }
+  for (const char *at = program[0]; *at; at++)
+    if (*at == '/') fail("start ", program[0], "execve", call(__NR_execve, program[0], program, environment));
   const char *path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
   for (char **each = environment; *each; each++)
     if ((*each)[0] == 'P' && (*each)[1] == 'A' && (*each)[2] == 'T' && (*each)[3] == 'H' && (*each)[4] == '=') path = *each + 5;
@@ -463,7 +487,7 @@ static void run(char **program, char **environment) {
 
 static int start(int count, char **arguments) {
   char **environment = arguments + count + 1;
-  const char *host = "node", *directory = "/", *last_process = 0, *filter = "";
+  const char *host = "node", *directory = "/", *last_process = 0, *filter = "", *root = 0;
   uint32_t address = 0;
   long supervisor = 0, output = 2;
   static struct bind binds[MOUNTS];
@@ -478,6 +502,7 @@ static int start(int count, char **arguments) {
       case 'a': address = (uint32_t)number(value); break;
       case 'p': last_process = value; break;
       case 'd': directory = value; break;
+      case 'R': root = value; break;
       case 'b':
       case 'r':
         if (bound == MOUNTS) misuse("a machine cannot show so many directories");
@@ -506,14 +531,11 @@ static int start(int count, char **arguments) {
   if (first > 0) return await_machine(first, supervisor);
   end_with(launcher);
   if (mapped) {
-    char line[64];
     must_put("/proc/self/setgroups", "deny");
-    identity(line, user);
-    must_put("/proc/self/uid_map", line);
-    identity(line, group);
-    must_put("/proc/self/gid_map", line);
+    map_id("/proc/self/uid_map", root ? 0 : user, user);
+    map_id("/proc/self/gid_map", root ? 0 : group, group);
   }
-  mounts(binds, bound);
+  mounts(root, binds, bound);
   must("name the machine", sethostname, host, length(host));
   network(address);
   // What programs ask sockets about their machine's interfaces, the kernel answers for the network in which a socket was made.
@@ -524,6 +546,7 @@ static int start(int count, char **arguments) {
   long child = checked("start a process", "", "clone", fork_with(0));
   if (child > 0) return init(child);
   limits();
+  if (root) limit_capabilities();
   install_filter(filter);
   run(program, environment);
   return 127;

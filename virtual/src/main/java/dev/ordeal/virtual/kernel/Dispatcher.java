@@ -14,11 +14,13 @@ import dev.ordeal.virtual.kernel.files.IoCalls;
 import dev.ordeal.virtual.kernel.files.MemoryCalls;
 import dev.ordeal.virtual.kernel.files.NameCalls;
 import dev.ordeal.virtual.kernel.files.OpenCalls;
+import dev.ordeal.virtual.kernel.files.OwnerCalls;
 import dev.ordeal.virtual.kernel.files.PollCalls;
 import dev.ordeal.virtual.kernel.files.SizeCalls;
 import dev.ordeal.virtual.kernel.files.StatCalls;
 import dev.ordeal.virtual.kernel.files.SyncCalls;
 import dev.ordeal.virtual.kernel.files.UtimeCalls;
+import dev.ordeal.virtual.kernel.process.CredentialCalls;
 import dev.ordeal.virtual.kernel.process.LimitCalls;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.ProcessCalls;
@@ -35,12 +37,11 @@ import java.util.Objects;
 
 /// Does with the system calls of one program what the [SystemCallTable] says.
 final class Dispatcher {
-    private static final Map<SystemCall, Row.Treatment> TREATMENTS =
-            new EnumMap<>(SystemCall.class);
+    private static final Map<SystemCall, Row> ROWS = new EnumMap<>(SystemCall.class);
 
     static {
         for (SystemCall call : SystemCall.values()) {
-            TREATMENTS.put(call, SystemCallTable.row(call).treatment());
+            ROWS.put(call, SystemCallTable.row(call));
         }
     }
 
@@ -73,12 +74,18 @@ final class Dispatcher {
                     new SignalCalls(program),
                     new ProcessCalls(program),
                     new LimitCalls(),
+                    new CredentialCalls(),
+                    new OwnerCalls(program),
                     new MachineCalls(program)
                 };
     }
 
     static Row.Treatment treatment(SystemCall call) {
-        return Objects.requireNonNull(TREATMENTS.get(call));
+        return Objects.requireNonNull(ROWS.get(call)).treatment();
+    }
+
+    static Row.Treatment treatmentInImage(SystemCall call) {
+        return Objects.requireNonNull(ROWS.get(call)).inImage();
     }
 
     static boolean isStep(SystemCall call) {
@@ -87,7 +94,10 @@ final class Dispatcher {
     }
 
     Result dispatch(LinuxThread thread) {
-        Row.Treatment treatment = treatment(thread.call);
+        Row.Treatment treatment =
+                program.paths.image == null
+                        ? treatment(thread.call)
+                        : treatmentInImage(thread.call);
         if (treatment instanceof Row.Simulated simulated) {
             return simulate(thread, simulated);
         }

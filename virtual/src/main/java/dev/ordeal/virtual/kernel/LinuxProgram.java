@@ -8,6 +8,7 @@ import dev.ordeal.virtual.kernel.process.Batch;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.Program;
+import dev.ordeal.virtual.kernel.process.RootFs;
 import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.World;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// A program that runs as it is on a simulated machine, with all processes that it starts. Its system calls go by the [SystemCallTable], and
 /// one thread of all programs runs at a time, until its next call.
@@ -37,17 +39,29 @@ public final class LinuxProgram extends Program {
     /// @param machine a directory for what its machine keeps beside that, such as `/tmp`
     /// @param visible what it needs of directories that the machine has its own of, such as its program below `/tmp`
     /// @param neighbours the directories of other nodes, by where it finds them; it can only read them
+    /// @param image what it has in place of the real file system; null: nothing
     public record Folders(
             Path own,
             Path view,
             Path machine,
             List<Path> visible,
-            SortedMap<Path, Path> neighbours) {}
+            SortedMap<Path, Path> neighbours,
+            @Nullable RootFs image) {
+        public Folders(
+                Path own,
+                Path view,
+                Path machine,
+                List<Path> visible,
+                SortedMap<Path, Path> neighbours) {
+            this(own, view, machine, visible, neighbours, null);
+        }
+    }
 
     /// Who takes what a program prints, line by line.
     public record Printed(Consumer<String> output, Consumer<String> errors) {}
 
-    private static final String FILTER = SeccompFilter.ofTable();
+    private static final String FILTER = SeccompFilter.of(Dispatcher::treatment);
+    private static final String FILTER_IN_IMAGE = SeccompFilter.of(Dispatcher::treatmentInImage);
 
     private final Dispatcher dispatcher = new Dispatcher(this);
 
@@ -64,9 +78,15 @@ public final class LinuxProgram extends Program {
                         folders.view,
                         folders.machine,
                         folders.visible,
-                        folders.neighbours);
+                        folders.neighbours,
+                        folders.image);
         return new Launch(
-                start.command, start.environment, start.directory, paths, start.equipment, FILTER);
+                start.command,
+                start.environment,
+                start.directory,
+                paths,
+                start.equipment,
+                folders.image == null ? FILTER : FILTER_IN_IMAGE);
     }
 
     /// To be called once before simulations begin.

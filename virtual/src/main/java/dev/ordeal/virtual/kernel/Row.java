@@ -5,7 +5,12 @@ import dev.ordeal.virtual.kernel.abi.Errno;
 /// A row of the [SystemCallTable].
 ///
 /// @param note the limits of the call, for users; may be empty
-record Row(Treatment treatment, String note) {
+/// @param inImage the treatment for a program that runs in an image
+record Row(Treatment treatment, String note, Treatment inImage) {
+    Row(Treatment treatment, String note) {
+        this(treatment, note, treatment);
+    }
+
     sealed interface Treatment {}
 
     /// A handler decides. It may still leave the work to the kernel.
@@ -33,6 +38,14 @@ record Row(Treatment treatment, String note) {
     }
 
     Row note(String limits) {
-        return new Row(treatment, limits);
+        return new Row(treatment, limits, inImage);
+    }
+
+    /// In an image, where users and groups are pretended, a handler answers instead.
+    Row pretendedBy(Class<?> handlers) {
+        return new Row(
+                treatment,
+                "in an image, `" + handlers.getSimpleName() + "` pretends it",
+                new Simulated(handlers, Cost.STEP));
     }
 }

@@ -25,6 +25,7 @@ import dev.ordeal.virtual.kernel.abi.SystemCall;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
+import java.util.function.Function;
 
 /// Writes the BPF program that the launcher installs: it hands each call to the supervisor, unless the [SystemCallTable] says otherwise.
 final class SeccompFilter {
@@ -33,13 +34,13 @@ final class SeccompFilter {
     private SeccompFilter() {}
 
     /// An array of `struct sock_filter`, in hexadecimal.
-    static String ofTable() {
+    static String of(Function<SystemCall, Row.Treatment> treatments) {
         SeccompFilter filter = new SeccompFilter();
-        filter.write();
+        filter.write(treatments);
         return HexFormat.of().formatHex(filter.code.array(), 0, filter.code.position());
     }
 
-    private void write() {
+    private void write(Function<SystemCall, Row.Treatment> treatments) {
         // The calls of a 32-bit program have other numbers.
         load(SeccompData.ARCH);
         jump(BPF_JEQ, Architecture.pick(AUDIT_ARCH_X86_64, AUDIT_ARCH_AARCH64), 1, 0);
@@ -50,7 +51,7 @@ final class SeccompFilter {
         mprotect(SystemCall.MPROTECT);
         mprotect(SystemCall.PKEY_MPROTECT);
         for (SystemCall call : SystemCall.values()) {
-            Row.Treatment treatment = Dispatcher.treatment(call);
+            Row.Treatment treatment = treatments.apply(call);
             if (call.exists() && treatment instanceof Row.NotIntercepted) {
                 returnIf(BPF_JEQ, call.number, SECCOMP_RET_ALLOW);
             } else if (call.exists() && treatment instanceof Row.RefusedByFilter refused) {

@@ -14,11 +14,13 @@ import dev.ordeal.virtual.kernel.files.IoCalls;
 import dev.ordeal.virtual.kernel.files.MemoryCalls;
 import dev.ordeal.virtual.kernel.files.NameCalls;
 import dev.ordeal.virtual.kernel.files.OpenCalls;
+import dev.ordeal.virtual.kernel.files.OwnerCalls;
 import dev.ordeal.virtual.kernel.files.PollCalls;
 import dev.ordeal.virtual.kernel.files.SizeCalls;
 import dev.ordeal.virtual.kernel.files.StatCalls;
 import dev.ordeal.virtual.kernel.files.SyncCalls;
 import dev.ordeal.virtual.kernel.files.UtimeCalls;
+import dev.ordeal.virtual.kernel.process.CredentialCalls;
 import dev.ordeal.virtual.kernel.process.Futexes;
 import dev.ordeal.virtual.kernel.process.LimitCalls;
 import dev.ordeal.virtual.kernel.process.ProcessCalls;
@@ -52,7 +54,7 @@ final class SystemCallTable {
             case CAPSET -> passed();
             case CHDIR -> notIntercepted();
             case CHMOD -> passed();
-            case CHOWN -> passed();
+            case CHOWN -> passed().pretendedBy(OwnerCalls.class);
             case CHROOT -> passed();
             case CLOCK_ADJTIME -> simulated(ClockCalls.class).note("only reads");
             case CLOCK_GETRES -> simulated(ClockCalls.class);
@@ -97,8 +99,8 @@ final class SystemCallTable {
             case FCHMODAT -> passed();
             case FCHMODAT2 ->
                     refusedQuietly(ENOSYS).note("Linux 5.19 lacks it; C libraries fall back");
-            case FCHOWN -> passed();
-            case FCHOWNAT -> passed();
+            case FCHOWN -> passed().pretendedBy(OwnerCalls.class);
+            case FCHOWNAT -> passed().pretendedBy(OwnerCalls.class);
             case FCNTL -> simulated(FdCalls.class);
             case FDATASYNC -> simulated(SyncCalls.class, Cost.DISK);
             case FGETXATTR -> notIntercepted();
@@ -130,10 +132,10 @@ final class SystemCallTable {
             case GETCWD -> notIntercepted();
             case GETDENTS -> passed();
             case GETDENTS64 -> simulated(StatCalls.class).note("sorted by name");
-            case GETEGID -> notIntercepted();
-            case GETEUID -> notIntercepted();
-            case GETGID -> notIntercepted();
-            case GETGROUPS -> notIntercepted();
+            case GETEGID -> notIntercepted().pretendedBy(CredentialCalls.class);
+            case GETEUID -> notIntercepted().pretendedBy(CredentialCalls.class);
+            case GETGID -> notIntercepted().pretendedBy(CredentialCalls.class);
+            case GETGROUPS -> notIntercepted().pretendedBy(CredentialCalls.class);
             case GETITIMER -> simulated(TimerCalls.class).note("only `ITIMER_REAL`");
             case GETPEERNAME -> simulated(SocketCalls.class);
             case GETPGID -> notIntercepted();
@@ -142,8 +144,8 @@ final class SystemCallTable {
             case GETPPID -> notIntercepted();
             case GETPRIORITY -> notIntercepted();
             case GETRANDOM -> simulated(MachineCalls.class).note("drawn from the seed");
-            case GETRESGID -> notIntercepted();
-            case GETRESUID -> notIntercepted();
+            case GETRESGID -> notIntercepted().pretendedBy(CredentialCalls.class);
+            case GETRESUID -> notIntercepted().pretendedBy(CredentialCalls.class);
             case GETRLIMIT -> simulated(LimitCalls.class, Cost.NO_STEP);
             case GETRUSAGE -> simulated(ClockCalls.class).note("only the user time is counted");
             case GETSID -> notIntercepted();
@@ -151,7 +153,7 @@ final class SystemCallTable {
             case GETSOCKOPT -> simulated(SocketCalls.class);
             case GETTID -> notIntercepted();
             case GETTIMEOFDAY -> simulated(ClockCalls.class);
-            case GETUID -> notIntercepted();
+            case GETUID -> notIntercepted().pretendedBy(CredentialCalls.class);
             case GETXATTR -> notIntercepted();
             case INIT_MODULE -> refused(ENOSYS);
             case INOTIFY_ADD_WATCH -> passed();
@@ -187,7 +189,7 @@ final class SystemCallTable {
             case LANDLOCK_ADD_RULE -> refused(ENOSYS);
             case LANDLOCK_CREATE_RULESET -> refused(ENOSYS);
             case LANDLOCK_RESTRICT_SELF -> refused(ENOSYS);
-            case LCHOWN -> passed();
+            case LCHOWN -> passed().pretendedBy(OwnerCalls.class);
             case LGETXATTR -> notIntercepted();
             case LINK -> simulated(NameCalls.class, Cost.DISK);
             case LINKAT -> simulated(NameCalls.class, Cost.DISK);
@@ -347,19 +349,19 @@ final class SystemCallTable {
             case SET_ROBUST_LIST -> notIntercepted();
             case SET_TID_ADDRESS -> simulated(ProcessCalls.class);
             case SETDOMAINNAME -> passed();
-            case SETFSGID -> passed();
-            case SETFSUID -> passed();
-            case SETGID -> passed();
-            case SETGROUPS -> passed();
+            case SETFSGID -> passed().pretendedBy(CredentialCalls.class);
+            case SETFSUID -> passed().pretendedBy(CredentialCalls.class);
+            case SETGID -> passed().pretendedBy(CredentialCalls.class);
+            case SETGROUPS -> passed().pretendedBy(CredentialCalls.class);
             case SETHOSTNAME -> passed();
             case SETITIMER -> simulated(TimerCalls.class).note("only `ITIMER_REAL`");
             case SETNS -> simulated(ProcessCalls.class);
             case SETPGID -> passed();
             case SETPRIORITY -> passed();
-            case SETREGID -> passed();
-            case SETRESGID -> passed();
-            case SETRESUID -> passed();
-            case SETREUID -> passed();
+            case SETREGID -> passed().pretendedBy(CredentialCalls.class);
+            case SETRESGID -> passed().pretendedBy(CredentialCalls.class);
+            case SETRESUID -> passed().pretendedBy(CredentialCalls.class);
+            case SETREUID -> passed().pretendedBy(CredentialCalls.class);
             case SETRLIMIT ->
                     simulated(LimitCalls.class, Cost.NO_STEP)
                             .note(
@@ -369,7 +371,7 @@ final class SystemCallTable {
                     simulated(SocketCalls.class).note("the log names options that are ignored");
             case SETTIMEOFDAY ->
                     refusedQuietly(EPERM).note("only the fault `clock` sets the clock");
-            case SETUID -> passed();
+            case SETUID -> passed().pretendedBy(CredentialCalls.class);
             case SETXATTR -> passed();
             case SHMAT -> passed();
             case SHMCTL -> passed();

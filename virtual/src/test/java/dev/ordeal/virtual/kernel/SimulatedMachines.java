@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordeal.virtual.kernel.process.RootFs;
 import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.World;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Runs programs on simulated machines, and keeps what they print.
 final class SimulatedMachines {
@@ -23,6 +25,7 @@ final class SimulatedMachines {
     final List<String> printed = new ArrayList<>();
     final SortedMap<Path, Path> neighbours = new TreeMap<>();
     Equipment equipment = Equipment.NONE;
+    @Nullable RootFs image;
     private final Path folder;
 
     SimulatedMachines(Path folder, long seed) {
@@ -61,7 +64,7 @@ final class SimulatedMachines {
                                 ENVIRONMENT,
                                 view,
                                 new LinuxProgram.Folders(
-                                        own(machine), view, beside, classes, neighbours),
+                                        own(machine), view, beside, classes, neighbours, image),
                                 equipment),
                         new LinuxProgram.Printed(printed::add, printed::add));
         program.endInput();

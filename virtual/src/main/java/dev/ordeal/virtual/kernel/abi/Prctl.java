@@ -4,6 +4,7 @@ package dev.ordeal.virtual.kernel.abi;
 public final class Prctl {
     public static final int PR_GET_DUMPABLE = 3;
     public static final int PR_SET_DUMPABLE = 4;
+    public static final int PR_SET_KEEPCAPS = 8;
 
     private Prctl() {}
 }

@@ -21,6 +21,7 @@ import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Scratch;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.Paths;
+import dev.ordeal.virtual.kernel.process.RootFs;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,7 @@ final class FileView {
     private static final Scratch STATUS = new Scratch(Statx.SIZE);
     private static final Scratch NAMES = new Scratch(64 << 10);
 
+    final Owners owners = new Owners();
     private final Map<Inode, Times> times = new HashMap<>();
     private final Map<Inode, Integer> numbers = new HashMap<>();
     private final Map<Long, List<Entry>> listings = new HashMap<>();
@@ -76,18 +78,18 @@ final class FileView {
         byte[] bytes = STATUS.bytes(Stat.SIZE);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Inode inode = new Inode(status.getLong(Stat.ST_DEV), status.getLong(Stat.ST_INO));
-        Times at = times(inode, origin, nanos(status, Stat.ST_MTIM));
+        Times at = times(process, inode, origin, nanos(status, Stat.ST_MTIM));
         status.putLong(Stat.ST_DEV, 1).putLong(Stat.ST_INO, number(inode, origin));
-        if (origin.isSimulated) {
+        if (origin.isSimulated || isInImage(process)) {
             int mode = status.getInt(Stat.ST_MODE);
-            status.putInt(Stat.ST_NLINK, links(mode, status.getInt(Stat.ST_NLINK)));
+            status.putInt(Stat.ST_NLINK, links(origin, mode, status.getInt(Stat.ST_NLINK)));
             status.putInt(Stat.ST_BLKSIZE, BLOCK_BYTES);
             putSize(status, mode, Stat.ST_SIZE, Stat.ST_BLOCKS);
         }
         put(status, Stat.ST_ATIM, at.changedNanos);
         put(status, Stat.ST_MTIM, at.changedNanos);
         put(status, Stat.ST_CTIM, at.statusNanos);
-        putUsers(process, status, Stat.ST_UID);
+        putUsers(process, origin, status, Stat.ST_UID);
         process.memory.put(to, bytes);
         return OK;
     }
@@ -109,12 +111,12 @@ final class FileView {
         byte[] bytes = STATUS.bytes(Statx.SIZE);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Inode inode = HostFiles.inode(file);
-        Times at = times(inode, origin, nanos(status, Statx.STX_MTIME));
+        Times at = times(process, inode, origin, nanos(status, Statx.STX_MTIME));
         status.putLong(Statx.STX_INO, number(inode, origin)).putLong(Statx.STX_MNT_ID, 1);
         status.putInt(Statx.STX_DEV_MAJOR, 0).putInt(Statx.STX_DEV_MINOR, 1);
-        if (origin.isSimulated) {
+        if (origin.isSimulated || isInImage(process)) {
             int mode = status.getShort(Statx.STX_MODE);
-            status.putInt(Statx.STX_NLINK, links(mode, status.getInt(Statx.STX_NLINK)));
+            status.putInt(Statx.STX_NLINK, links(origin, mode, status.getInt(Statx.STX_NLINK)));
             status.putInt(Statx.STX_BLKSIZE, BLOCK_BYTES);
             putSize(status, mode, Statx.STX_SIZE, Statx.STX_BLOCKS);
         }
@@ -122,14 +124,19 @@ final class FileView {
             put(status, place, at.changedNanos);
         }
         put(status, Statx.STX_CTIME, at.statusNanos);
-        putUsers(process, status, Statx.STX_UID);
+        putUsers(process, origin, status, Statx.STX_UID);
         process.memory.put(to, bytes);
         return OK;
     }
 
     /// Those of a directory differ between file systems, and in `/proc` they count real processes. 1 means that they are not counted.
-    private static int links(int mode, int real) {
-        return (mode & S_IFMT) == S_IFDIR ? 1 : real;
+    /// A file of an image has a name in each image that shares it.
+    private static int links(Origin origin, int mode, int real) {
+        return (mode & S_IFMT) == S_IFDIR || !origin.isSimulated ? 1 : real;
+    }
+
+    private static boolean isInImage(LinuxProcess process) {
+        return process.program.paths.image != null;
     }
 
     /// The size of a directory and the room that a file takes differ between real file systems, and with the moment at which they write.
@@ -139,7 +146,12 @@ final class FileView {
     }
 
     /// The file's user and its group.
-    private static void putUsers(LinuxProcess process, ByteBuffer status, int at) {
+    private void putUsers(LinuxProcess process, Origin origin, ByteBuffer status, int at) {
+        RootFs.Owner pretended = owners.of(process, origin.path);
+        if (pretended != null) {
+            status.putInt(at, pretended.uid()).putInt(at + 4, pretended.gid());
+            return;
+        }
         status.putInt(at, process.users().seen(status.getInt(at)));
         status.putInt(at + 4, process.groups().seen(status.getInt(at + 4)));
     }
@@ -153,10 +165,13 @@ final class FileView {
                 .putInt(at + Timespec.TV_NSEC, (int) (nanos % 1_000_000_000L));
     }
 
-    private Times times(Inode inode, Origin origin, long real) {
+    private Times times(LinuxProcess process, Inode inode, Origin origin, long real) {
         Times known = times.get(inode);
         if (known == null) {
-            long time = origin.isSimulated ? origin.usual : Math.min(real, origin.usual);
+            // The times in an image are the same everywhere, and its caches are valid only with
+            // them.
+            long shown = isInImage(process) ? real : Math.min(real, origin.usual);
+            long time = origin.isSimulated ? origin.usual : shown;
             known = new Times(time, time);
         }
         return known;

@@ -157,6 +157,7 @@ public final class NameCalls {
         }
         disk.beforeOpen(path, creates, truncates);
         if (isNew) {
+            view.owners.created(thread.process, found);
             thread.afterwards(() -> created(path));
         } else if (truncates) {
             touch(path);
@@ -211,8 +212,19 @@ public final class NameCalls {
         touch(path.getParent());
     }
 
+    /// Entry points often hide their errors, and an image is written to in a container.
+    private void logIfReadOnly(LinuxThread thread, String name, boolean ifExists) {
+        if (paths.image != null
+                && !name.isEmpty()
+                && !paths.isOnDisk(name)
+                && Paths.found(thread.process, name, false).isEmpty() != ifExists) {
+            program.logRefusedWrite(name);
+        }
+    }
+
     private Result create(LinuxThread thread, String name) {
         Path path = paths.onDisk(name);
+        logIfReadOnly(thread, name, /* ifExists= */ false);
         if (path == null || HostFiles.kind(path) != HostFiles.Kind.MISSING) {
             return BY_KERNEL;
         }
@@ -221,6 +233,7 @@ public final class NameCalls {
             return Errno.of(error);
         }
         disk.beforeCreate(path);
+        view.owners.created(thread.process, name);
         thread.afterwards(() -> created(path));
         return BY_KERNEL;
     }
@@ -241,6 +254,7 @@ public final class NameCalls {
             return Errno.of(error);
         }
         disk.beforeLink(from, to);
+        view.owners.named(thread.process, fromName, toName);
         thread.afterwards(() -> {
             view.addName(to);
             touch(to.getParent());
@@ -250,6 +264,7 @@ public final class NameCalls {
 
     private Result delete(LinuxThread thread, String name, boolean isDirectory) {
         Path path = paths.onDisk(name);
+        logIfReadOnly(thread, name, /* ifExists= */ true);
         if (path != null && canGo(path, isDirectory)) {
             disk.beforeUnlink(path);
             thread.afterwards(() -> touch(path.getParent()));
@@ -269,6 +284,7 @@ public final class NameCalls {
         if ((flags & ~(RENAME_NOREPLACE | RENAME_EXCHANGE)) != 0) {
             return thread.refuse("RENAME_WHITEOUT", EINVAL);
         }
+        logIfReadOnly(thread, fromName, /* ifExists= */ true);
         Path from = paths.onDisk(fromName);
         Path to = paths.onDisk(toName);
         if (from == null || to == null || areApart(fromName, toName) || to.startsWith(from)) {
@@ -281,6 +297,7 @@ public final class NameCalls {
         if (HostFiles.kind(to) == HostFiles.Kind.MISSING
                 || (flags == 0 && canGo(to, isDirectory))) {
             disk.beforeRename(from, to);
+            view.owners.named(thread.process, fromName, toName);
             thread.afterwards(() -> {
                 touch(from.getParent());
                 touch(to.getParent());

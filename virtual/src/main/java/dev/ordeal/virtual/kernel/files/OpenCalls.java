@@ -2,8 +2,10 @@ package dev.ordeal.virtual.kernel.files;
 
 import static dev.ordeal.virtual.kernel.abi.Errno.ENOENT;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_ACCMODE;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CREAT;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_TRUNC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_WRONLY;
 
@@ -63,13 +65,12 @@ public final class OpenCalls {
         if (provided != null) {
             return openInMemory(thread, provided, cloexec);
         }
-        int again =
-                switch (name) {
-                    case "/dev/stdin" -> 0;
-                    case "/dev/stdout" -> 1;
-                    case "/dev/stderr" -> 2;
-                    default -> fd(name);
-                };
+        int again = fd(name);
+        if (again < 0 && (flags & O_ACCMODE) != O_RDONLY && program.paths.image != null) {
+            // Images link their log files to /dev/stdout.
+            String link = Paths.found(thread.process, path, false);
+            again = fd(Linux.readlink("/proc/" + thread.process.hostPid + "/root" + link));
+        }
         FileDescription open = again < 0 ? null : thread.process.fds.get(again);
         if (open != null) {
             open.share();
@@ -96,8 +97,13 @@ public final class OpenCalls {
         }
     }
 
+    /// The descriptor that a name stands for; negative if it is none. Programs for containers take themselves for process 1.
     private static int fd(String name) {
-        for (String directory : List.of("/dev/fd/", "/proc/self/fd/")) {
+        int standard = List.of("/dev/stdin", "/dev/stdout", "/dev/stderr").indexOf(name);
+        if (standard >= 0) {
+            return standard;
+        }
+        for (String directory : List.of("/dev/fd/", "/proc/self/fd/", "/proc/1/fd/")) {
             if (name.startsWith(directory)
                     && name.substring(directory.length()).matches("\\d{1,6}")) {
                 return Integer.parseInt(name.substring(directory.length()));

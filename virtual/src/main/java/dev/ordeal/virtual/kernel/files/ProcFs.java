@@ -5,14 +5,17 @@ import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
 
 import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.process.Credentials;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.sockets.ProcNet;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The files of `/proc` that would tell of the real machine: its mounts, limits and processors, and how much a process has worked.
@@ -28,6 +31,22 @@ public final class ProcFs {
     /// Devices that keep nothing, and the settings of its own processes.
     private static final Pattern WRITABLE =
             Pattern.compile("/dev/(null|zero|full|u?random)|/proc/\\d+/.+");
+
+    /// Servers warn of these, which is another run. An image is to run alike on each machine.
+    private static final Map<String, Integer> SETTINGS_IN_IMAGE =
+            Map.of(
+                    "/proc/sys/vm/overcommit_memory",
+                    1,
+                    "/proc/sys/vm/max_map_count",
+                    1 << 20,
+                    "/proc/sys/vm/swappiness",
+                    1,
+                    "/proc/sys/fs/file-max",
+                    1 << 20,
+                    "/proc/sys/kernel/pid_max",
+                    1 << 22,
+                    "/proc/sys/kernel/threads-max",
+                    1 << 15);
 
     /// A process, perhaps one of its threads, and a name.
     private static final Pattern OF_PROCESS =
@@ -78,6 +97,9 @@ public final class ProcFs {
 
     /// What a process reads at a path; null if the kernel's own file is right.
     static @Nullable String text(LinuxProcess reader, String path) {
+        if (reader.program.paths.image != null && SETTINGS_IN_IMAGE.containsKey(path)) {
+            return SETTINGS_IN_IMAGE.get(path) + "\n";
+        }
         long up = reader.program.time(CLOCK_MONOTONIC);
         return switch (path) {
             case "/proc/mounts", "/etc/mtab" -> MOUNTS;
@@ -160,7 +182,10 @@ public final class ProcFs {
                     limits(
                             reader.program.processes().withPid(Integer.parseInt(number.toString())),
                             Linux.text(real));
-            case "status" -> status(Linux.text(real));
+            case "status" ->
+                    withIds(
+                            reader.program.processes().withPid(Integer.parseInt(number.toString())),
+                            status(Linux.text(real)));
             default -> null;
         };
     }
@@ -188,6 +213,22 @@ public final class ProcFs {
                 .replaceAll("(?m)^(Cpus_allowed):.*", "$1:\t1")
                 .replaceAll("(?m)^(State):\t[^Z].*", "$1:\tS (sleeping)")
                 .replaceAll("(?m)^(SigQ):.*", "$1:\t0/4096");
+    }
+
+    private static String withIds(@Nullable LinuxProcess process, String status) {
+        Credentials pretended = process == null ? null : process.credentials;
+        if (pretended == null) {
+            return status;
+        }
+        String groups =
+                pretended.groups().stream().map(gid -> gid + " ").collect(Collectors.joining());
+        return status.replaceFirst("(?m)^Uid:.*", "Uid:" + columns(pretended.user()))
+                .replaceFirst("(?m)^Gid:.*", "Gid:" + columns(pretended.group()))
+                .replaceFirst("(?m)^Groups:.*", "Groups:\t" + groups);
+    }
+
+    private static String columns(Credentials.Ids ids) {
+        return "\t%1$s\t%2$s\t%3$s\t%2$s".formatted(ids.real(), ids.effective(), ids.saved());
     }
 
     private static String limits(@Nullable LinuxProcess process, String real) {

@@ -80,6 +80,9 @@ public final class LinuxProcess {
     /// Covers where it shares memory with files of the disk; null if that has to be looked up.
     public @Nullable List<MemoryMap.Region> sharedFiles;
 
+    /// The pretended ones; null unless it runs in an image.
+    public @Nullable Credentials credentials;
+
     private @Nullable IdMap users;
     private @Nullable IdMap groups;
 
@@ -93,6 +96,10 @@ public final class LinuxProcess {
         memory = new Memory(hostPid);
         pidfd = Linux.pidfdOpen(hostPid);
         pid = innerNumber(hostPid, hostPid);
+        RootFs image = program.paths.image;
+        if (image != null) {
+            credentials = parent == null ? image.user() : parent.credentials;
+        }
     }
 
     /// The number of a thread in its own namespace.
@@ -213,6 +220,7 @@ public final class LinuxProcess {
         timers.clear();
         closeAioContexts();
         space = newSpace;
+        credentials = credentials == null ? null : credentials.afterExec();
         retired = null;
         isDumpable = true;
         batch = null;

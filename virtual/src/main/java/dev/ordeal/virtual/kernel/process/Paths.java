@@ -14,17 +14,17 @@ import dev.ordeal.virtual.kernel.host.HostFiles;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Scratch;
 import dev.ordeal.virtual.kernel.host.Waiting;
+import dev.ordeal.virtual.kernel.process.RootFs.Mount;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /// Where the supervisor finds what a program has at a path. The machine has directories of its own for temporary files, and shows the rest of
-/// the real file system read-only.
+/// the real file system, or of an image, read-only.
 public final class Paths {
     private static final List<String> OWN = List.of("/tmp", "/var/tmp", "/dev/shm");
     private static final List<String> SETTINGS =
@@ -55,46 +55,64 @@ public final class Paths {
     private static final int MOST_LINKS = 40;
     private static final char NO_CHARACTER = 0xfffd;
 
-    private final Path directory;
-    private final Path view;
+    /// Null: the program has the real file system.
+    public final @Nullable RootFs image;
+
     private final Path machine;
-    private final List<Path> visible;
-    private final SortedMap<Path, Path> neighbours;
+
+    /// A later one hides an earlier one.
+    private final List<Mount> mounts = new ArrayList<>();
+
+    /// The targets of those whose real times mean nothing.
+    private final List<String> simulated = new ArrayList<>();
 
     public Paths(
             Path directory,
             Path view,
             Path machine,
             List<Path> visible,
-            SortedMap<Path, Path> neighbours) {
-        this.directory = directory;
-        this.view = view;
+            SortedMap<Path, Path> neighbours,
+            @Nullable RootFs image) {
         this.machine = machine;
-        this.visible = visible;
-        this.neighbours = neighbours;
+        this.image = image;
+        OWN.forEach(own -> mounts.add(new Mount(Path.of(own(own)), own, true)));
+        visible.forEach(each -> mounts.add(new Mount(each, each.toString(), false)));
+        neighbours.forEach((shown, real) -> {
+            mounts.add(new Mount(real, shown.toString(), false));
+            simulated.add(shown.toString());
+        });
+        if (image != null) {
+            mounts.addAll(image.mounts());
+            image.mounts().stream()
+                    .filter(each -> !each.source().startsWith(image.root()))
+                    .forEach(each -> simulated.add(each.target()));
+        }
+        mounts.add(new Mount(directory, view.toString(), true));
     }
 
     /// The directories that the machine shows, as the launcher takes them.
     List<String> binds() {
         List<String> binds = new ArrayList<>();
-        for (String own : OWN) {
-            binds.addAll(List.of("-b", own(own), own));
+        if (image != null) {
+            binds.addAll(List.of("-R", image.root().toString()));
+            RootFs.DEVICES.forEach(device -> binds.addAll(List.of("-r", device, device)));
         }
         for (String each : SETTINGS) {
             String file = machine.resolve(Path.of(each).getFileName()).toString();
-            if (Linux.exists(file) && Linux.exists(each)) {
+            if (Linux.exists(file) && (image != null || Linux.exists(each))) {
                 binds.addAll(List.of("-r", file, each));
             }
         }
         if (Linux.exists("/sys")) {
             binds.addAll(List.of("-r", machine.resolve(SYS).toString(), "/sys"));
         }
-        for (Path each : visible) {
-            binds.addAll(List.of("-r", each.toString(), each.toString()));
+        for (Mount each : mounts) {
+            binds.addAll(
+                    List.of(
+                            each.isWritable() ? "-b" : "-r",
+                            each.source().toString(),
+                            each.target()));
         }
-        neighbours.forEach(
-                (shown, real) -> binds.addAll(List.of("-r", real.toString(), shown.toString())));
-        binds.addAll(List.of("-b", directory.toString(), view.toString()));
         return binds;
     }
 
@@ -109,31 +127,26 @@ public final class Paths {
 
     /// A path as the supervisor finds it.
     public String real(String path) {
-        String mount = mount(path);
+        Mount mount = mountOf(path);
         if (mount == null) {
-            return path;
+            return image == null ? path : image.root() + path;
         }
-        String source = mount.equals(view.toString()) ? directory.toString() : own(mount);
-        return source + path.substring(mount.length());
+        return mount.source() + path.substring(mount.target().length());
     }
 
     /// The directory that a path is in, among those in which the program may write; null if it is in none.
     public @Nullable String mount(String path) {
-        if (isBelow(path, view.toString())) {
-            return view.toString();
-        }
-        for (String own : OWN) {
-            if (isBelow(path, own)) {
-                return isBelowAny(path, visible) || isBelowAny(path, neighbours.keySet())
-                        ? null
-                        : own;
+        Mount mount = mountOf(path);
+        return mount != null && mount.isWritable() ? mount.target() : null;
+    }
+
+    private @Nullable Mount mountOf(String path) {
+        for (Mount each : mounts.reversed()) {
+            if (isBelow(path, each.target())) {
+                return each;
             }
         }
         return null;
-    }
-
-    private static boolean isBelowAny(String path, Collection<Path> folders) {
-        return folders.stream().anyMatch(each -> isBelow(path, each.toString()));
     }
 
     public static boolean isBelow(String path, String directory) {
@@ -164,7 +177,7 @@ public final class Paths {
         return !path.startsWith("/")
                 || path.startsWith("/memfd:")
                 || mount(path) != null
-                || isBelowAny(path, neighbours.keySet())
+                || simulated.stream().anyMatch(target -> isBelow(path, target))
                 || SETTINGS.contains(path)
                 || isKernels(path);
     }

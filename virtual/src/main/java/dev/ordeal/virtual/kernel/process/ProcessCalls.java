@@ -5,6 +5,7 @@ import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_VM;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Prctl.PR_GET_DUMPABLE;
 import static dev.ordeal.virtual.kernel.abi.Prctl.PR_SET_DUMPABLE;
+import static dev.ordeal.virtual.kernel.abi.Prctl.PR_SET_KEEPCAPS;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
@@ -69,6 +70,10 @@ public final class ProcessCalls {
 
     /// A process that is not dumpable would lock the supervisor out, so it only seems so.
     public Result prctl(LinuxThread thread, int option, long arg2) {
+        Credentials pretended = thread.process.credentials;
+        if (option == PR_SET_KEEPCAPS && pretended != null && arg2 == 1) {
+            thread.process.credentials = pretended.keepingCapabilities();
+        }
         if (option == PR_SET_DUMPABLE && (arg2 == 0 || arg2 == 1)) {
             thread.process.isDumpable = arg2 == 1;
             return thread.process.isDumpable ? BY_KERNEL : OK;

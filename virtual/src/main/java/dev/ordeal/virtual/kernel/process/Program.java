@@ -211,10 +211,18 @@ public abstract class Program extends Node {
     }
 
     public void logRefusedWrite(String path) {
-        log(
-                "the program wants to write "
-                        + path
-                        + ", which it cannot: it has its folder, and /tmp for itself");
+        if (paths.image == null) {
+            log(
+                    "the program wants to write "
+                            + path
+                            + ", which it cannot: it has its folder, and /tmp for itself");
+        } else if (!path.contains(
+                "/__pycache__")) { // Python tries it for each module, and does without.
+            log(
+                    "the program wants to write "
+                            + path
+                            + ", which is read-only: name its directory in compose.writable");
+        }
     }
 
     /// Says something about the program in its log, once.

@@ -37,6 +37,7 @@ import dev.ordeal.virtual.kernel.host.Memory.Iovec;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Paths;
+import dev.ordeal.virtual.kernel.process.RootFs;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -223,6 +224,10 @@ final class UnixSocket extends Socket {
             return super.value(option);
         }
         LinuxProcess by = peer.owner;
+        if (by.credentials != null) {
+            RootFs.Owner ids = by.credentials.owner();
+            return SocketOptions.ints(by.pid, ids.uid(), ids.gid());
+        }
         String status = Linux.text("/proc/" + by.hostPid + "/status");
         return SocketOptions.ints(by.pid, user(status, "Uid:"), user(status, "Gid:"));
     }
