@@ -8,6 +8,9 @@ public enum OptionalLibraries {
     VIRTUAL_TIME(
             "dev.ordeal.virtual.agent.Simulation",
             "nodes in one JVM need dev.ordeal:ordeal-virtual on the class path"),
+    TAR(
+            "org.apache.commons.compress.archivers.tar.TarFile",
+            "images need org.apache.commons:commons-compress on the class path"),
     JNA(
             "com.sun.jna.Native",
             "slow links between network namespaces need net.java.dev.jna:jna on the class path");

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.system.Downloaded;
+import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -25,8 +26,12 @@ record Installation(Map<String, String> inherited, SortedMap<Path, Path> folders
             TestedSystem system, Launch launch, String classPath, Map<String, String> users)
             throws IOException {
         SortedMap<Path, Path> folders = new TreeMap<>();
+        String program = launch.command().getFirst();
+        if (system instanceof FromImages) {
+            return new Installation(Variables.inImage(), folders);
+        }
         if (!(system instanceof SelfContained)) {
-            return new Installation(Variables.withoutSession(users), folders);
+            return new Installation(Variables.of(system, users, program), folders);
         }
         if (system instanceof Downloaded downloaded) {
             folders.put(DOWNLOAD, downloaded.download().folder());
@@ -35,7 +40,6 @@ record Installation(Map<String, String> inherited, SortedMap<Path, Path> folders
         if (launch.command().contains(classPath) && Files.isRegularFile(Path.of(classPath))) {
             folders.put(JARS, Path.of(classPath).getParent());
         }
-        String program = launch.command().getFirst();
         return new Installation(Variables.fixed(users, system.name(), program), folders);
     }
 

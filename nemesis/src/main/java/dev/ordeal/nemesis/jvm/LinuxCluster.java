@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.OptionalLibraries;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.virtual.kernel.Requirements;
 import java.util.List;
@@ -62,6 +63,9 @@ public final class LinuxCluster {
         requireMachine();
         // In virtual time there is no way to the outside.
         LiveCluster.download(spec.system());
+        if (spec.system() instanceof FromImages system) {
+            system.prepareImages(spec.notes());
+        }
         return List.of("--enable-native-access=ALL-UNNAMED");
     }
 }

@@ -4,6 +4,8 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.DiskKind;
+import dev.ordeal.nemesis.system.Container;
+import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Services;
@@ -11,14 +13,23 @@ import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.virtual.agent.points.JvmEquipment;
 import dev.ordeal.virtual.world.Equipment;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /// Runs programs of any kind as nodes, each on a simulated machine with an address, a disk and a clock of its own.
 final class LinuxHost extends VirtualHost {
+    /// How long a [job][FromImages.Job] may take.
+    private static final Duration JOB_LIMIT = Duration.ofMinutes(10);
+
+    /// Of the machines that run images.
+    private final Map<NodeId, Volumes> volumes = new ConcurrentSkipListMap<>();
+
     LinuxHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
         super(spec, addresses);
     }
@@ -42,14 +53,16 @@ final class LinuxHost extends VirtualHost {
     public Shell shell(NodeId node) {
         Launch launch = spec.system().launch(inside(node));
         return new SimulatedShell(
-                linuxMachine(node), installation(launch).variables(launch.environment()));
+                linuxMachine(node),
+                program -> installation(Launch.of(program)).variables(launch.environment()));
     }
 
     @Override
     public Shell clientShell() {
         Machine machine =
                 linuxMachine(new NodeId(Services.CLIENTS), beside(Services.CLIENTS + ".own"));
-        return new SimulatedShell(machine, Variables.withoutSession(System.getenv()));
+        return new SimulatedShell(
+                machine, program -> Variables.of(spec.system(), System.getenv(), program));
     }
 
     /// Not in the folder of the nodes, where everything belongs to the record.
@@ -66,6 +79,11 @@ final class LinuxHost extends VirtualHost {
         Equipment forJvms = Machine.outside(() -> new JvmEquipment(spec.seed(), properties));
         Machine machine =
                 new Machine(node.name(), directory, view(node), beside(node.name()), forJvms);
+        Volumes image = volumes.get(node);
+        if (image != null) {
+            machine.runs(image);
+            return machine;
+        }
         for (NodeId other : published.keySet()) {
             if (!other.equals(node)) {
                 machine.shows(directory(other), view(other));
@@ -75,7 +93,64 @@ final class LinuxHost extends VirtualHost {
     }
 
     @Override
+    public void prepare(NodeId node) {
+        super.prepare(node);
+        if (spec.system() instanceof FromImages system) {
+            simulation().world.net.host(node.name()).aliases.addAll(system.aliases(node));
+            addVolumes(node, system.container(node), directory(node));
+        }
+    }
+
+    private void addVolumes(NodeId machine, Container container, Path directory) {
+        Path beside = beside(machine.name());
+        volumes.put(
+                machine,
+                Machine.outside(() ->
+                        ClusterException.attempt(
+                                "copy the volumes of " + machine,
+                                () -> new Volumes(container, directory.resolve("data"), beside))));
+    }
+
+    /// Its log is beside the directories of the nodes.
+    private void runOnce(FromImages.Job job) {
+        NodeId name = job.machine();
+        if (volumes.containsKey(name)) {
+            return;
+        }
+        Path directory = beside(name + ".own");
+        addVolumes(name, job.container(), directory);
+        emptyTmpfs(name);
+        Shell shell =
+                new SimulatedShell(linuxMachine(name, directory), program -> Variables.inImage());
+        Shell.Job command =
+                new Shell.Job(job.launch().command(), job.launch().environment(), directory);
+        Shell.Exit exit =
+                ClusterException.attempt("run " + name, () -> shell.run(command, JOB_LIMIT));
+        Path log = spec.directory().resolve(name + ".log");
+        String printed = exit.output() + exit.errors();
+        Program.append(log, printed);
+        if (exit.code() != 0) {
+            String end =
+                    exit.code() == Shell.Exit.TIMED_OUT
+                            ? "did not end"
+                            : "ended with exit code " + exit.code();
+            throw new ClusterException(
+                    "%s, which others wait for, %s: %s (%s)"
+                            .formatted(
+                                    name, end, printed.strip().replaceFirst("(?s).*\n", ""), log));
+        }
+    }
+
+    private void emptyTmpfs(NodeId machine) {
+        Volumes unused = Machine.outside(Objects.requireNonNull(volumes.get(machine))::emptyTmpfs);
+    }
+
+    @Override
     Program start(NodeId node, Launch launch, Path log) {
+        if (spec.system() instanceof FromImages system) {
+            system.jobsBefore(node).forEach(this::runOnce);
+            emptyTmpfs(node);
+        }
         Machine machine = linuxMachine(node);
         Installation installation = installation(launch);
         installation.folders().forEach((view, folder) -> machine.shows(folder, view));

@@ -55,7 +55,7 @@ final class LinuxProgramWithStreams extends SimulatedProcess {
     private static Map<String, String> environment(Map<String, String> wanted) {
         Map<String, String> added = new TreeMap<>(wanted);
         added.entrySet().removeAll(System.getenv().entrySet());
-        Map<String, String> environment = Variables.withoutSession(System.getenv());
+        Map<String, String> environment = Variables.withoutSession(wanted);
         environment.putAll(added);
         return environment;
     }

@@ -22,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The simulated machine of a node: what its programs find there, beside the node's folder.
 final class Machine {
@@ -79,6 +80,9 @@ final class Machine {
     private final Equipment equipment;
     private final SortedMap<Path, Path> neighbours = new TreeMap<>();
 
+    /// Null: it has the real file system.
+    private @Nullable Volumes image;
+
     /// @param folder where its programs may write
     /// @param view where they find that folder
     /// @param beside where the machine keeps what it has beside that
@@ -93,6 +97,11 @@ final class Machine {
     /// Lets its programs read a folder at a path of its own, such as that of another node.
     void shows(Path folder, Path view) {
         neighbours.put(view, folder);
+    }
+
+    /// Gives it an image in place of the real file system. All its programs start in the working directory of that.
+    void runs(Volumes volumes) {
+        image = volumes;
     }
 
     /// Does something with real files, while the simulation stands still.
@@ -127,15 +136,22 @@ final class Machine {
         List<Path> visible =
                 outside(() -> {
                     prepare(world);
-                    return visible(command, environment, directory);
+                    return image == null ? visible(command, environment, directory) : List.of();
                 });
         LinuxProgram.Folders folders =
-                new LinuxProgram.Folders(folder, view, beside, visible, neighbours);
+                new LinuxProgram.Folders(
+                        folder,
+                        view,
+                        beside,
+                        visible,
+                        neighbours,
+                        image == null ? null : outside(image::rootFs));
+        Path start = image == null ? directory : Path.of(image.workingDirectory());
         try {
             return LinuxProgram.start(
                     world,
                     name,
-                    new LinuxProgram.Start(command, environment, directory, folders, equipment),
+                    new LinuxProgram.Start(command, environment, start, folders, equipment),
                     printed);
         } catch (IOException e) {
             throw new ClusterException(String.valueOf(e.getMessage()), e);

@@ -8,16 +8,18 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /// Runs commands on a simulated machine, in virtual time.
 ///
-/// @param variables those that each command gets
-record SimulatedShell(Machine machine, Map<String, String> variables) implements Shell {
+/// @param variables those that a command gets, by its program
+record SimulatedShell(Machine machine, Function<String, Map<String, String>> variables)
+        implements Shell {
     private static final long POLL_MILLIS = 2;
 
     @Override
     public Exit run(Job job, Duration limit) throws IOException {
-        Map<String, String> environment = new TreeMap<>(variables);
+        Map<String, String> environment = new TreeMap<>(variables.apply(job.command().getFirst()));
         environment.putAll(job.environment());
         OutputTail output = new OutputTail();
         OutputTail errors = new OutputTail();

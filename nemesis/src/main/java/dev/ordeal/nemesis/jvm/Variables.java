@@ -1,9 +1,13 @@
 package dev.ordeal.nemesis.jvm;
 
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Command;
+import dev.ordeal.nemesis.system.SelfContained;
+import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +15,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /// The variables that a simulated machine passes on to its programs. One more moves what a program has in memory, and that can give another run.
-final class Variables {
+public final class Variables {
     /// Of the user's session, and not of the tested system.
     private static final Pattern OF_SESSION =
             Pattern.compile(
@@ -33,6 +37,51 @@ final class Variables {
 
     private Variables() {}
 
+    /// Those of the user that reach the programs of a system.
+    public static Map<String, String> inherited(TestedSystem system, Map<String, String> users) {
+        if (system instanceof SelfContained) {
+            return ClusterException.attempt(
+                    "read the PATH", () -> fixed(users, system.name(), "/java"));
+        }
+        return system.inheritedVariables()
+                .map(names -> named(users, names))
+                .orElseGet(() -> withoutSession(users));
+    }
+
+    /// For a program of the user. If the system names the variables that it needs, the others are the same for all users.
+    ///
+    /// @param program the first word of its command; its directory is on the `PATH`
+    public static Map<String, String> of(
+            TestedSystem system, Map<String, String> users, String program) {
+        if (system.inheritedVariables().isEmpty()) {
+            return withoutSession(users);
+        }
+        String path =
+                ClusterException.attempt(
+                                        "find " + program,
+                                        () ->
+                                                unusual(
+                                                        users.getOrDefault("PATH", USUAL_PATH),
+                                                        program))
+                                .map(found -> found.getParent() + ":")
+                                .orElse("")
+                        + USUAL_PATH;
+        Map<String, String> variables = withoutSession(Map.of("HOME", "/tmp", "PATH", path));
+        variables.putAll(inherited(system, users));
+        return variables;
+    }
+
+    /// For a program in an image, which has none of the user's.
+    static Map<String, String> inImage() {
+        return Map.of("OPENSSL_ia32cap", WITHOUT_PROCESSORS_CHANCE);
+    }
+
+    private static Map<String, String> named(Map<String, String> users, List<String> names) {
+        Map<String, String> variables = new TreeMap<>(users);
+        variables.keySet().retainAll(names);
+        return variables;
+    }
+
     /// For a program of the user, which may need any.
     static Map<String, String> withoutSession(Map<String, String> users) {
         Map<String, String> variables = new TreeMap<>(users);
@@ -52,7 +101,8 @@ final class Variables {
         Map<String, String> variables = new TreeMap<>(users);
         variables.keySet().removeIf(each -> !each.startsWith(own) && !isOfJvms(each, program));
         variables.put("HOME", "/tmp");
-        variables.put("PATH", path(users.getOrDefault("PATH", USUAL_PATH), program));
+        String path = users.getOrDefault("PATH", USUAL_PATH);
+        variables.put("PATH", unusual(path, program).isEmpty() ? USUAL_PATH : path);
         return withoutSession(variables);
     }
 
@@ -60,13 +110,13 @@ final class Variables {
         return program.endsWith("/java") && name.matches("JAVA_TOOL_OPTIONS|(JDK)?_JAVA_OPTIONS");
     }
 
-    /// The usual one, unless that of the user leads to another program.
-    private static String path(String users, String program) throws IOException {
+    /// Where the user's `PATH` leads, unless the usual one leads to the same program.
+    private static Optional<Path> unusual(String users, String program) throws IOException {
         Optional<Path> wanted = Command.find(program, users);
         Optional<Path> usual = Command.find(program, USUAL_PATH);
         boolean isUsual =
                 wanted.isEmpty()
                         || (usual.isPresent() && Files.isSameFile(wanted.get(), usual.get()));
-        return isUsual ? USUAL_PATH : users;
+        return isUsual ? Optional.empty() : wanted;
     }
 }

@@ -52,4 +52,9 @@ public record Services(List<Service> all) {
         return Optional.of(of(node).name())
                 .filter(name -> !name.isEmpty() && !name.equals(node.name()));
     }
+
+    /// Whether a machine of Ordeal's own has this host name.
+    public static boolean isReserved(String name) {
+        return name.matches("localhost|world|program-\\d+|" + CLIENTS);
+    }
 }

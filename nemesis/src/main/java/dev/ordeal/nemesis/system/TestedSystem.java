@@ -159,4 +159,15 @@ public interface TestedSystem {
         /// of their peer ports are then made-up host names.
         HTTP_PROXY
     }
+
+    /// The system as `--cluster virtual` runs it, where that is another one: there a compose file needs no engine, and each of its
+    /// services has nodes.
+    default TestedSystem inVirtualTime() {
+        return this;
+    }
+
+    /// The names of the user's variables that its programs get in virtual time; empty: all but those of the user's session.
+    default Optional<List<String>> inheritedVariables() {
+        return Optional.empty();
+    }
 }

@@ -19,10 +19,16 @@ public final class Commands {
     public static final class Failed extends IOException {
         private static final long serialVersionUID = 1;
         private final int exitCode;
+        private final String lastWords;
 
         Failed(List<String> command, int exitCode, String why) {
             super(String.join(" ", command) + " ended with exit code " + exitCode + ": " + why);
             this.exitCode = exitCode;
+            this.lastWords = why;
+        }
+
+        public String lastWords() {
+            return lastWords;
         }
 
         /// Whether the program itself answered: not a shell that did not find it, and not `ssh` without a connection.

@@ -144,7 +144,8 @@ public record Fetched(
         }
     }
 
-    private static void delete(Path folder) throws IOException {
+    /// Deletes a directory with all in it, if it is there.
+    public static void delete(Path folder) throws IOException {
         if (Files.exists(folder)) {
             try (Stream<Path> all = Files.walk(folder)) {
                 for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {

@@ -59,6 +59,10 @@ final class ClientProgram implements AutoCloseable {
     private final List<String> command;
     private final Path here;
     private final Path log;
+
+    /// In place of those of this process.
+    private final Map<String, String> variables;
+
     private final AtomicLong ids = new AtomicLong();
     private final ChildProcesses children = ChildProcesses.open();
     private @Nullable Running running;
@@ -72,6 +76,11 @@ final class ClientProgram implements AutoCloseable {
 
     /// @param log receives its standard error, and lines on its standard output that are not responses
     ClientProgram(List<String> command, Path here, Path log) {
+        this(command, here, log, System.getenv());
+    }
+
+    ClientProgram(List<String> command, Path here, Path log, Map<String, String> variables) {
+        this.variables = variables;
         this.command = command;
         this.here = here;
         this.log = log;
@@ -193,6 +202,10 @@ final class ClientProgram implements AutoCloseable {
         }
         try {
             ProcessBuilder builder = new ProcessBuilder(command).directory(here.toFile());
+            if (!variables.equals(System.getenv())) {
+                builder.environment().clear();
+                builder.environment().putAll(variables);
+            }
             running = new Running(children.start(builder.redirectError(appendTo(log.toFile()))));
             return running;
         } catch (IOException e) {

@@ -7,11 +7,9 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
 import dev.ordeal.systems.fetch.Commands;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,21 +37,13 @@ final class ComposedNodes extends ForeignNodes {
     private final Map<NodeId, String> containers = new ConcurrentHashMap<>();
     private List<String> compose = List.of("docker", "compose");
 
-    ComposedNodes(Section compose, Path here, List<Port> ports) {
+    ComposedNodes(ComposeSection compose, Path here, List<Port> ports) {
         super(here);
-        this.file = here.resolve(compose.text("file"));
+        this.file = compose.file();
         this.folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
-        this.services = compose.texts("nodes");
+        this.services = compose.nodes();
         this.ports = ports;
-        if (compose.has("file") && !Files.isRegularFile(file)) {
-            compose.problem("file", "compose.file: there is no file " + file + ": correct it");
-        }
-        if (new HashSet<>(services).size() < services.size()) {
-            compose.problem(
-                    "nodes",
-                    "compose.nodes names a service twice: each node is a service of its own");
-        }
-        compose.nothingElse();
+
         useDocker(ports);
     }
 

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Description {
 
     private final Section all;
+    private final Path file;
 
     /// The folder of the file.
     final Path here;
@@ -40,6 +41,12 @@ final class Description {
     /// The nodes that Ordeal does not start; null: it starts them with `start`.
     final @Nullable ForeignNodes attached;
 
+    /// Null unless the services are those of a compose file, in virtual time.
+    final @Nullable ComposedServices composed;
+
+    /// The user's variables that programs get in virtual time; null: nearly all.
+    final @Nullable List<String> inherit;
+
     final int nodes;
 
     final LinkRouting links;
@@ -47,8 +54,8 @@ final class Description {
     /// Null: nobody can be asked who leads.
     final @Nullable Leaders leaders;
 
-    /// The name of the service whose nodes are asked that.
-    final String led;
+    /// The names of the services whose nodes are asked that.
+    final List<String> led;
 
     /// The name of another system whose client is used; empty: there is a client program.
     final String clientOf;
@@ -62,10 +69,23 @@ final class Description {
 
     /// @throws InvalidSystemException with all problems of the file
     static Description read(Path file) {
-        return Section.read(file, all -> new Description(all, file));
+        return Section.read(file, all -> new Description(all, file, null));
     }
 
-    private Description(Section all, Path file) {
+    /// The same file, which has `compose`, as virtual time reads it.
+    Description fromImages() {
+        return Section.read(
+                file,
+                keys ->
+                        new Description(
+                                keys,
+                                file,
+                                ComposeSection.read(keys.section("compose").orElseThrow(), here)));
+    }
+
+    /// @param compose null unless its services are to run from their images
+    private Description(Section all, Path file, @Nullable ComposeSection compose) {
+        this.file = file;
         this.all = all;
         oneOf("attach", "compose");
         oneOf("client_of", "client");
@@ -79,13 +99,21 @@ final class Description {
                             + "\"");
         }
         commands = new UserCommands(here);
-        if (all.section("services").isPresent()) {
+        composed = compose == null ? null : new ComposedServices(compose);
+        if (composed != null) {
+            ServiceReader reader = new ServiceReader(all, "", commands);
+            attached = null;
+            services = composed.describe(reader.ports, reader.ready(), commands);
+            links = LinkRouting.NONE;
+            leaders = reader.leaders().orElse(null);
+            led = composed.called();
+        } else if (all.section("services").isPresent()) {
             NamedServices named = new NamedServices(all, commands);
             attached = null;
             services = named.all;
             links = LinkRouting.NONE;
             leaders = named.leaders;
-            led = named.led;
+            led = List.of(named.led);
         } else {
             ServiceReader reader = new ServiceReader(all, "", commands);
             attached = foreignNodes(reader.ports).orElse(null);
@@ -97,7 +125,7 @@ final class Description {
                             new ServiceDescription(
                                     "", count, reader.ports, launch, reader.ready(), List.of()));
             leaders = reader.leaders().orElse(null);
-            led = "";
+            led = List.of("");
         }
         nodes = services.stream().mapToInt(ServiceDescription::count).sum();
         clientOf = all.optionalText("client_of").orElse("");
@@ -111,7 +139,24 @@ final class Description {
         claims = claims();
         logRules = all.section("log").map(Description::logRules).orElse(LogRules.USUAL);
         checks = checks();
+        inherit = inherit();
         all.nothingElse();
+    }
+
+    /// Files from before this key inherit all. None of them ran images.
+    private @Nullable List<String> inherit() {
+        if (all.isList("inherit")) {
+            return all.isEmptyList("inherit") ? List.of() : all.texts("inherit");
+        }
+        String typed = all.optionalText("inherit").orElse(composed == null ? "all" : "none");
+        if (!typed.equals("all") && !typed.equals("none")) {
+            all.problem(
+                    "inherit",
+                    "inherit is none, all, or a list of variables such as [PATH], not \""
+                            + typed
+                            + "\"");
+        }
+        return typed.equals("all") ? null : List.of();
     }
 
     private int startedNodes() {
@@ -126,7 +171,11 @@ final class Description {
                         .<ForeignNodes>map(section -> new RunningNodes(section, here, ports))
                         .or(() ->
                                 all.section("compose")
-                                        .map(section -> new ComposedNodes(section, here, ports)));
+                                        .map(section ->
+                                                new ComposedNodes(
+                                                        ComposeSection.read(section, here),
+                                                        here,
+                                                        ports)));
         if (foreign.isPresent()) {
             Stream.of("start", "environment", "files", "links", "nodes")
                     .forEach(key ->

@@ -19,9 +19,6 @@ final class NamedServices {
     private static final List<String> OF_EACH =
             List.of("start", "ports", "files", "ready", "leader");
 
-    /// Host names that other machines have.
-    private static final String RESERVED = "localhost|world|program-\\d+|" + Services.CLIENTS;
-
     private final Section file;
     private final UserCommands commands;
     private final Map<String, Section> sections = new LinkedHashMap<>();
@@ -103,7 +100,7 @@ final class NamedServices {
                     "%s would be the name of a node of %s: rename it".formatted(name, stem));
         }
         return Optional.of("another machine is called " + name + ": rename the service")
-                .filter(why -> name.matches(RESERVED));
+                .filter(why -> Services.isReserved(name));
     }
 
     private void checkOrder(ServiceDescription service) {

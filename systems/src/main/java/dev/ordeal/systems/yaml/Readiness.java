@@ -8,7 +8,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 
 /// The condition under which a node is ready.
-sealed interface Readiness {
+interface Readiness {
     /// Asks once.
     ///
     /// @param node as seen from this machine

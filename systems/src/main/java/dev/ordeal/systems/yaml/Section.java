@@ -51,6 +51,10 @@ public final class Section {
             compose: {file: docker-compose.yml, nodes: [n1, n2, n3]}
             compose.file: docker-compose.yml
             compose.nodes: [n1, n2, n3], the services that are nodes
+            compose.images: [images.tar]
+            compose.without: [grafana]
+            compose.writable: {proxy: [/var/cache/nginx]}
+            inherit: [PATH, DATABASE_URL], or none
             campaigns: {seeds: {sim: [register, append]}}
             campaigns.NAME.sim: [register, append]
             campaigns.NAME.run: [register, append]
@@ -188,6 +192,10 @@ public final class Section {
             problem(key, wrong + ": write  " + example(path(key)));
             return List.of("wrong");
         });
+    }
+
+    boolean isEmptyList(String key) {
+        return get(key).orElse(null) instanceof SequenceNode list && list.getValue().isEmpty();
     }
 
     public boolean isList(String key) {

@@ -22,23 +22,29 @@ public final class YamlSource implements SystemSource {
             throw new InvalidSystemException(
                     "there is no file " + name + ": ordeal init writes one to begin with");
         }
-        Description description = Description.read(file);
+        return Optional.of(of(Description.read(file)));
+    }
+
+    static TestedSystem of(Description description) {
         ForeignNodes nodes = description.attached;
         Leaders leaders = description.leaders;
+        ComposedServices composed = description.composed;
+        if (composed != null) {
+            return leaders == null
+                    ? new ImageSystem(description, composed)
+                    : new LedImages(description, composed);
+        }
         if (leaders == null) {
-            return Optional.of(
-                    nodes == null
-                            ? new YamlSystem(description)
-                            : new AttachedSystem(description, nodes));
+            return nodes == null
+                    ? new YamlSystem(description)
+                    : new AttachedSystem(description, nodes);
         }
         if (nodes == null) {
-            return Optional.of(
-                    leaders.changeMembers() ? new Changing(description) : new Led(description));
+            return leaders.changeMembers() ? new Changing(description) : new Led(description);
         }
-        return Optional.of(
-                leaders.changeMembers()
-                        ? new ChangingAttached(description, nodes)
-                        : new LedAttached(description, nodes));
+        return leaders.changeMembers()
+                ? new ChangingAttached(description, nodes)
+                : new LedAttached(description, nodes);
     }
 
     private static final class Led extends YamlSystem implements Leadership {
@@ -62,6 +68,12 @@ public final class YamlSource implements SystemSource {
     private static final class ChangingAttached extends AttachedSystem implements Membership {
         ChangingAttached(Description description, ForeignNodes nodes) {
             super(description, nodes);
+        }
+    }
+
+    private static final class LedImages extends ImageSystem implements Leadership {
+        LedImages(Description description, ComposedServices composed) {
+            super(description, composed);
         }
     }
 }

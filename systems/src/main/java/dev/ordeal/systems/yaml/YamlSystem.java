@@ -2,6 +2,8 @@ package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
+import dev.ordeal.nemesis.jvm.ProgramWithStreams;
+import dev.ordeal.nemesis.jvm.Variables;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.LogRules;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -118,7 +121,7 @@ class YamlSystem extends DescribedSystem implements RunsCommands, AutoCloseable 
 
     /// For [Leadership], which systems have whose description has `leader`.
     public NodeStatus status(Placement node, Duration timeout) throws IOException {
-        return service(node.id()).name().equals(description.led)
+        return description.led.contains(service(node.id()).name())
                 ? leaders().status(node, timeout)
                 : NodeStatus.of(node.id(), false, 0, 0);
     }
@@ -137,6 +140,18 @@ class YamlSystem extends DescribedSystem implements RunsCommands, AutoCloseable 
     final Optional<String> lacking(boolean there, String what) {
         String why = "the description of " + name() + " has no command for it: add " + what;
         return Optional.of(why).filter(it -> !there);
+    }
+
+    @Override
+    public TestedSystem inVirtualTime() {
+        return description.attached instanceof ComposedNodes
+                ? YamlSource.of(description.fromImages())
+                : this;
+    }
+
+    @Override
+    public Optional<List<String>> inheritedVariables() {
+        return Optional.ofNullable(description.inherit);
     }
 
     @Override
@@ -189,7 +204,11 @@ class YamlSystem extends DescribedSystem implements RunsCommands, AutoCloseable 
     private synchronized ClientProgram program(Placement node) {
         if (program == null) {
             Path log = node.directory().resolveSibling("client.log");
-            program = new ClientProgram(description.client, description.here, log);
+            Map<String, String> variables =
+                    ProgramWithStreams.isNeeded() && description.inherit != null
+                            ? Variables.of(this, System.getenv(), description.client.getFirst())
+                            : System.getenv();
+            program = new ClientProgram(description.client, description.here, log, variables);
         }
         return program;
     }

@@ -82,6 +82,11 @@ public record RunSpec(
             return this == JVM || this == JVMS || this == VIRTUAL;
         }
 
+        /// A system as such a cluster runs it.
+        public TestedSystem running(TestedSystem system) {
+            return this == VIRTUAL ? system.inVirtualTime() : system;
+        }
+
         /// Whether its disks can be strict or lenient.
         public boolean hasDiskKinds() {
             return this == JVMS || this == VIRTUAL;
@@ -107,7 +112,9 @@ public record RunSpec(
         requireSystem(system, workload, nodes, cluster, bug, !OFF.equals(options.get(FSYNC)));
         if (nodes < 1 || nodes > ClusterSpec.MOST) {
             requireUpTo(
-                    services(system, 1).areNamed() ? Services.MOST_NODES : ClusterSpec.MOST,
+                    services(system, cluster, 1).areNamed()
+                            ? Services.MOST_NODES
+                            : ClusterSpec.MOST,
                     "--nodes",
                     nodes);
         }
@@ -127,7 +134,7 @@ public record RunSpec(
         require(
                 !workload.readsEveryNode()
                         || clients >= nodes
-                        || clients >= services(system, nodes).clientNodes().size(),
+                        || clients >= services(system, cluster, nodes).clientNodes().size(),
                 "%s reads from every node at the end: --clients must be at least %s, the number of nodes"
                         .formatted(workload.name(), nodes));
     }
@@ -189,12 +196,12 @@ public record RunSpec(
             String names = String.join(", ", Systems.names());
             require(false, "there is no system \"" + system + "\"; choose from " + names);
         }
-        TestedSystem known = found.get();
+        TestedSystem known = cluster.running(found.get());
         require(
                 known instanceof Attached == (cluster == ClusterKind.ATTACH),
                 known instanceof Attached
                         ? known.name()
-                                + " is already running: leave out --cluster, or use --cluster attach"
+                                + " is already running: leave out --cluster, or use --cluster attach; a compose file can also use --cluster virtual"
                         : "--cluster attach needs a system whose ordeal.yaml has attach or compose");
         known.whyNotNodes(nodes).ifPresent(why -> require(false, why));
         Set<String> claimed = known.claims().levels().keySet();
@@ -251,11 +258,12 @@ public record RunSpec(
 
     /// The services and their nodes. It reads the description of the system again.
     public Services services() {
-        return services(system, nodes);
+        return services(system, cluster, nodes);
     }
 
-    private static Services services(String system, int nodes) {
+    private static Services services(String system, ClusterKind cluster, int nodes) {
         return known(system)
+                .map(cluster::running)
                 .map(it -> it.services(nodes))
                 .orElseGet(() -> Services.numbered(nodes, List.of()));
     }

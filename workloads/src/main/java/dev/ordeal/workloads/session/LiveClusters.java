@@ -81,7 +81,9 @@ public final class LiveClusters {
                         .flatMap(it -> it.onRealNodes(tuning, spec.seed(), spec.fsync(), bug))
                         .or(() -> Systems.named(spec.system()))
                         .orElseThrow();
-        return system.withOptions(SystemOption.values(system.options(), spec.options()));
+        return spec.cluster()
+                .running(system)
+                .withOptions(SystemOption.values(system.options(), spec.options()));
     }
 
     /// Selects the kind of cluster that can run the system on this machine and inject the most of these faults. Among equal ones
@@ -138,7 +140,7 @@ public final class LiveClusters {
     }
 
     private static LiveCluster neverStarted(ClusterKind kind, TestedSystem system) {
-        ClusterSpec spec = new ClusterSpec(1, Path.of("never-started"), system);
+        ClusterSpec spec = new ClusterSpec(1, Path.of("never-started"), kind.running(system));
         return create(kind, spec, new EventLoop());
     }
 

@@ -507,7 +507,9 @@ public final class Session {
     /// What the maintainers of the system do not promise under these faults.
     private static List<String> reservations(RunSpec spec) {
         Optional<TestedSystem> system =
-                spec.cluster() == ClusterKind.SIM ? Optional.empty() : Systems.named(spec.system());
+                spec.cluster() == ClusterKind.SIM
+                        ? Optional.empty()
+                        : Systems.named(spec.system()).map(spec.cluster()::running);
         List<String> all = new ArrayList<>();
         system.flatMap(TestedSystem::reservation).ifPresent(all::add);
         if (spec.needs(Control.POWER)) {

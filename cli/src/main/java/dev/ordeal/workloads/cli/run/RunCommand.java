@@ -416,7 +416,8 @@ public final class RunCommand extends OrdealCommand {
         Map<String, String> options = systemOptions.chosen(tested);
         return WrongArgument.ifRefused(() -> {
             ClusterKind kind = cluster(systemName, tested);
-            Services services = tested.services(tested.usualNodes());
+            TestedSystem running = kind.running(tested);
+            Services services = running.services(running.usualNodes());
             List<Fault> possible =
                     possible(kind, systemName, Faults.parse(faults, fault -> true, services));
             return new RunSpec(
@@ -425,7 +426,7 @@ public final class RunCommand extends OrdealCommand {
                     Faults.parse(faults, possible::contains, services),
                     time,
                     chosenSeed,
-                    nodes == null ? tested.usualNodes() : nodes,
+                    nodes == null ? running.usualNodes() : nodes,
                     clients,
                     rate,
                     keys,

@@ -1,0 +1,34 @@
+package dev.ordeal.nemesis.system;
+
+import dev.ordeal.nemesis.NodeId;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+
+/// A system whose nodes run from container images in virtual time, without an engine. A [Launch] is of the image then: its command is
+/// looked for there, and it has all variables.
+public interface FromImages {
+    /// A program that runs once, on a machine of its own, and must succeed.
+    record Job(NodeId machine, Launch launch, Container container) {}
+
+    /// Gets and unpacks the images. Called before the simulation begins, perhaps in another process.
+    ///
+    /// @param notes takes sentences about what takes long
+    void prepareImages(Consumer<String> notes);
+
+    Container container(NodeId node);
+
+    /// Host names of a node, beside its own and that of its service.
+    SortedSet<String> aliases(NodeId node);
+
+    /// Those that must have run before a node starts, in order.
+    List<Job> jobsBefore(NodeId node);
+
+    /// The user's files that say how the nodes start.
+    List<Path> definitions();
+
+    /// The variables that those files read and set. They may be secrets.
+    Map<String, String> variables();
+}

@@ -1,0 +1,207 @@
+package dev.ordeal.systems.compose;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.Service;
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.systems.compose.ComposeService.Condition;
+import dev.ordeal.systems.image.ImageSource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.nodes.Node;
+
+/// The services that `docker compose -f FILE up` would start, and how they depend on each other.
+public final class ComposeFile {
+    static final String ONE_FILE =
+            "virtual time reads one file: write it with  docker compose config > whole.yml";
+
+    public interface Problems {
+        /// Takes a problem of a key, which is named with the keys around it.
+        void add(Node where, String key, String problem);
+    }
+
+    private final Map<String, ComposeService> services = new LinkedHashMap<>();
+    private final Map<String, String> usedVariables = new TreeMap<>();
+    private final Set<String> written;
+
+    /// @param here the directory of the file
+    /// @param users the user's variables, which go before those of `.env`
+    /// @param without the services to leave out
+    public ComposeFile(
+            Node root,
+            Path here,
+            Map<String, String> users,
+            List<String> without,
+            Problems problems) {
+        Map<String, String> variables = new HashMap<>(users);
+        Interpolation interpolation =
+                new Interpolation(
+                        name -> usedVariables.compute(name, (key, before) -> variables.get(name)));
+        Value file = new Value(root, interpolation, problems);
+        if (Files.isRegularFile(here.resolve(".env"))) {
+            file.variablesIn(here.resolve(".env")).forEach(variables::putIfAbsent);
+        }
+        if (file.get("include").exists()) {
+            file.get("include").problem(ONE_FILE);
+        }
+        written = file.get("services").map().keySet();
+        if (written.isEmpty()) {
+            file.get("services").problem("a compose file needs services");
+        }
+        List<String> profiles = List.of(interpolation.fill("$COMPOSE_PROFILES").split(","));
+        for (String name : written) {
+            List<String> its = file.get("services").get(name).get("profiles").texts();
+            if (!without.contains(name)
+                    && (its.isEmpty() || !Collections.disjoint(its, profiles))) {
+                services.put(name, new ComposeService(name, file, here));
+            }
+        }
+        services.values().removeIf(service -> service.count == 0);
+        services.values().forEach(this::link);
+        checkNames();
+        services.values().forEach(this::noteSharing);
+    }
+
+    private void link(ComposeService service) {
+        Value place = service.keys.get("depends_on");
+        service.dependencies.keySet().stream()
+                .filter(other -> !written.contains(other))
+                .forEach(other -> place.problem("there is no service \"" + other + "\""));
+        if (awaitedBy(service).contains(service)) {
+            place.problem(service.name + " would wait for itself");
+        }
+        for (String link : service.keys.get("links").texts()) {
+            named(link.replaceFirst(":.*", ""))
+                    .ifPresent(other -> other.aliases.add(link.replaceFirst(".*:", "")));
+        }
+    }
+
+    private void checkNames() {
+        Set<String> taken = new HashSet<>();
+        for (ComposeService service : services.values()) {
+            if (!service.name.matches("[A-Za-z][\\w.-]{0,49}")) {
+                service.keys.problem(
+                        "the name of a node begins with a letter, and has up to 50 characters: rename the service");
+                continue;
+            }
+            for (NodeId node : Service.of(service.name, service.count, List.of()).nodes()) {
+                if (Services.isReserved(node.name()) || !taken.add(node.name())) {
+                    service.keys.problem(
+                            "another machine is called " + node + ": rename the service");
+                }
+            }
+        }
+    }
+
+    /// Each node has its own disk, and all are in one network.
+    private void noteSharing(ComposeService service) {
+        for (ServiceMount mount : service.mounts) {
+            int users =
+                    services.values().stream()
+                            .filter(other -> other.mounts.stream().anyMatch(mount::isSameData))
+                            .mapToInt(other -> other.count)
+                            .sum();
+            if (users > 1) {
+                service.ignored.add("sharing of the volume at " + mount.target());
+            }
+        }
+        if (services.values().stream()
+                .anyMatch(other -> Collections.disjoint(networks(service), networks(other)))) {
+            service.ignored.add("separate networks");
+        }
+    }
+
+    private static List<String> networks(ComposeService service) {
+        List<String> names = service.keys.get("networks").names();
+        return names.isEmpty() ? List.of("default") : names;
+    }
+
+    /// In the order of the file.
+    public List<ComposeService> services() {
+        return List.copyOf(services.values());
+    }
+
+    public Optional<ComposeService> named(String name) {
+        return Optional.ofNullable(services.get(name));
+    }
+
+    /// Whether the file has such a service, even if it is not started.
+    public boolean mentions(String name) {
+        return written.contains(name);
+    }
+
+    /// Whether it runs once, before others, as a migration does. It is no node then.
+    public boolean isJob(ComposeService service) {
+        return conditionsOn(service).contains(Condition.SERVICE_COMPLETED_SUCCESSFULLY);
+    }
+
+    /// What other services wait for.
+    public Set<Condition> conditionsOn(ComposeService service) {
+        return services.values().stream()
+                .flatMap(other -> Stream.ofNullable(other.dependencies.get(service.name)))
+                .collect(Collectors.toSet());
+    }
+
+    /// All that must come before a service, each after those that it needs itself.
+    public List<ComposeService> awaitedBy(ComposeService service) {
+        List<ComposeService> awaited = new ArrayList<>();
+        addAwaited(service, new HashSet<>(), awaited);
+        return awaited;
+    }
+
+    private void addAwaited(
+            ComposeService service, Set<String> seen, List<ComposeService> awaited) {
+        for (String name : service.dependencies.keySet()) {
+            ComposeService other = services.get(name);
+            if (other != null && seen.add(name)) {
+                addAwaited(other, seen, awaited);
+                awaited.add(other);
+            }
+        }
+    }
+
+    /// A service may name the image that another one builds.
+    ImageSource imageOf(ComposeService service) {
+        if (service.image.build() != null) {
+            return service.image;
+        }
+        return services.values().stream()
+                .map(other -> other.image)
+                .filter(image -> image.build() != null && image.name().equals(service.image.name()))
+                .findFirst()
+                .orElse(service.image);
+    }
+
+    /// Those that it reads, and those that it gives to services. Of the latter, all values of one name are joined.
+    public Map<String, String> variables() {
+        Map<String, String> variables = new TreeMap<>(usedVariables);
+        services.values()
+                .forEach(service ->
+                        service.environment.forEach(
+                                (name, value) -> variables.merge(name, value, String::concat)));
+        return variables;
+    }
+
+    /// A sentence about what the file asks for, and virtual time does not do; empty if that is nothing.
+    public Optional<String> notHonoured() {
+        Map<String, List<String>> servicesByKey = new LinkedHashMap<>();
+        services.forEach((name, service) ->
+                service.ignored.forEach(key ->
+                        servicesByKey.computeIfAbsent(key, first -> new ArrayList<>()).add(name)));
+        return servicesByKey.entrySet().stream()
+                .map(key -> key.getKey() + " (" + String.join(", ", key.getValue()) + ")")
+                .reduce((one, other) -> one + "; " + other)
+                .map(keys -> "virtual time does not honour this of the compose file: " + keys);
+    }
+}

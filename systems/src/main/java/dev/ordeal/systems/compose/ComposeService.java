@@ -1,0 +1,261 @@
+package dev.ordeal.systems.compose;
+
+import dev.ordeal.nemesis.system.Container;
+import dev.ordeal.systems.image.ImageSource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A service as its compose file describes it. Its image says the rest.
+public final class ComposeService {
+    private static final Set<String> HONOURED =
+            Set.of(
+                    "image",
+                    "build",
+                    "entrypoint",
+                    "command",
+                    "environment",
+                    "env_file",
+                    "working_dir",
+                    "user",
+                    "volumes",
+                    "tmpfs",
+                    "secrets",
+                    "configs",
+                    "ports",
+                    "expose",
+                    "depends_on",
+                    "links",
+                    "healthcheck",
+                    "scale",
+                    "deploy",
+                    "profiles",
+                    "container_name",
+                    "hostname",
+                    "networks",
+                    "restart");
+
+    /// They change nothing that a node could notice in virtual time.
+    private static final Set<String> IMMATERIAL =
+            Set.of(
+                    "labels",
+                    "annotations",
+                    "logging",
+                    "develop",
+                    "attach",
+                    "pull_policy",
+                    "platform",
+                    "init",
+                    "stop_signal",
+                    "stop_grace_period",
+                    "shm_size");
+
+    public enum Condition {
+        SERVICE_STARTED,
+        SERVICE_HEALTHY,
+        SERVICE_COMPLETED_SUCCESSFULLY
+    }
+
+    public final String name;
+    public final int count;
+
+    /// Those of TCP, in the container.
+    public final List<Integer> ports;
+
+    /// Its other host names.
+    public final SortedSet<String> aliases = new TreeSet<>();
+
+    public final ImageSource image;
+
+    /// Null: that of the image.
+    final @Nullable List<String> entrypoint;
+
+    final @Nullable List<String> command;
+    final Map<String, String> environment = new TreeMap<>();
+
+    /// Empty: that of the image.
+    final String workingDirectory;
+
+    final String user;
+
+    /// As an image has it.
+    final List<String> healthcheck;
+
+    final List<ServiceMount> mounts;
+    final Map<String, Condition> dependencies = new LinkedHashMap<>();
+
+    /// What it asks for, and does not get.
+    final Set<String> ignored = new LinkedHashSet<>();
+
+    final Value keys;
+
+    ComposeService(String name, Value file, Path here) {
+        this.name = name;
+        keys = file.get("services").get(name);
+        if (keys.get("extends").exists()) {
+            keys.get("extends").problem(ComposeFile.ONE_FILE);
+        }
+        count = count();
+        ports = ports();
+        image = new ImageSource(keys.get("image").text(), name, build(here));
+        entrypoint = keys.get("entrypoint").words();
+        command = keys.get("command").words();
+        workingDirectory = keys.get("working_dir").text();
+        user = keys.get("user").text();
+        healthcheck = healthcheck(keys.get("healthcheck"));
+        mounts = ServiceMount.read(keys, file, here, ignored::add);
+        readEnvironment(here);
+        readDependencies();
+        readAliases();
+        noteIgnoredKeys();
+    }
+
+    /// Puts a directory on its disk with all that it has, be that from the image or from the user.
+    public void addVolume(String directory) {
+        Path source =
+                mounts.stream()
+                        .filter(mount -> Path.of(directory).startsWith(mount.target()))
+                        .max(Comparator.comparing(ServiceMount::target))
+                        .flatMap(mount ->
+                                Optional.ofNullable(mount.source())
+                                        .map(users ->
+                                                users.resolve(
+                                                        Path.of(mount.target())
+                                                                .relativize(Path.of(directory)))))
+                        .orElse(null);
+        mounts.add(new ServiceMount(Container.Kind.DATA, source, "", directory));
+    }
+
+    private int count() {
+        Value count =
+                keys.get("scale").exists() ? keys.get("scale") : keys.get("deploy").get("replicas");
+        if (count.textOr("1").matches("\\d{1,3}")) {
+            return Integer.parseInt(count.textOr("1"));
+        }
+        count.problem("this must be a number of containers");
+        return 1;
+    }
+
+    /// Of a range, the first one.
+    private List<Integer> ports() {
+        return Stream.concat(keys.get("ports").list().stream(), keys.get("expose").list().stream())
+                .filter(port -> port.option("protocol").textOr("tcp").equals("tcp"))
+                .map(port -> port.orUnder("target").text().replaceAll(".*:|-\\d+|/tcp", ""))
+                .filter(port -> port.matches("[1-9]\\d{0,4}"))
+                .map(Integer::valueOf)
+                .filter(port -> port <= 65_535)
+                .distinct()
+                .toList();
+    }
+
+    private ImageSource.@Nullable Build build(Path here) {
+        Value build = keys.get("build");
+        if (!build.exists()) {
+            if (keys.get("image").text().isEmpty() && !keys.get("extends").exists()) {
+                keys.get("image").problem("a service needs image or build");
+            }
+            return null;
+        }
+        List<String> options = new ArrayList<>();
+        build.option("args")
+                .variables()
+                .forEach((argument, value) -> options.add("--build-arg=" + argument + "=" + value));
+        for (String key : List.of("target", "network")) {
+            build.option(key).texts().forEach(value -> options.add("--" + key + "=" + value));
+        }
+        if (build.isMap()) {
+            ignoreOthers(
+                    build, "build.", Set.of("context", "dockerfile", "args", "target", "network"));
+        }
+        Path context = here.resolve(build.orUnder("context").text()).normalize();
+        return new ImageSource.Build(
+                context,
+                context.resolve(build.option("dockerfile").textOr("Dockerfile")).normalize(),
+                options);
+    }
+
+    private static List<String> healthcheck(Value check) {
+        if (check.get("disable").isTrue()) {
+            return List.of("NONE");
+        }
+        Value test = check.get("test");
+        return test.isText() ? List.of("CMD-SHELL", test.text()) : test.texts();
+    }
+
+    private void readEnvironment(Path here) {
+        for (Value entry : keys.get("env_file").list()) {
+            Path file = here.resolve(entry.orUnder("path").text());
+            if (Files.exists(file) || isRequired(entry)) {
+                environment.putAll(entry.variablesIn(file));
+            }
+        }
+        environment.putAll(keys.get("environment").variables());
+    }
+
+    private static boolean isRequired(Value entry) {
+        return !entry.option("required").exists() || entry.option("required").isTrue();
+    }
+
+    private void readDependencies() {
+        keys.get("links")
+                .texts()
+                .forEach(link ->
+                        dependencies.put(link.replaceFirst(":.*", ""), Condition.SERVICE_STARTED));
+        Value all = keys.get("depends_on");
+        for (String other : all.names()) {
+            Value condition = all.option(other).option("condition");
+            try {
+                dependencies.put(
+                        other,
+                        Condition.valueOf(
+                                condition.textOr("service_started").toUpperCase(Locale.ROOT)));
+            } catch (IllegalArgumentException e) {
+                condition.problem(
+                        "this is service_started, service_healthy or service_completed_successfully");
+            }
+        }
+    }
+
+    private void readAliases() {
+        aliases.addAll(keys.get("container_name").texts());
+        aliases.addAll(keys.get("hostname").texts());
+        for (String name : keys.get("networks").names()) {
+            Value network = keys.get("networks").option(name);
+            aliases.addAll(network.get("aliases").texts());
+            ignoreOthers(network, "", Set.of("aliases"));
+        }
+    }
+
+    private void noteIgnoredKeys() {
+        ignoreOthers(keys, "", HONOURED);
+        ignoreOthers(keys.get("deploy"), "deploy.", Set.of("replicas", "mode"));
+        if (!keys.get("restart").textOr("no").equals("no")) {
+            ignored.add("restart");
+        }
+        if (!keys.get("hostname").textOr(name).equals(name)) {
+            ignored.add("hostname, which is only an alias");
+        }
+    }
+
+    private void ignoreOthers(Value map, String prefix, Set<String> honoured) {
+        map.map().keySet().stream()
+                .filter(key ->
+                        !honoured.contains(key)
+                                && !IMMATERIAL.contains(key)
+                                && !key.startsWith("x-"))
+                .forEach(key -> ignored.add(prefix + key));
+    }
+}

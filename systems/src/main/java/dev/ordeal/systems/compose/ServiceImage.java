@@ -1,0 +1,193 @@
+package dev.ordeal.systems.compose;
+
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.system.Container;
+import dev.ordeal.nemesis.system.Container.Kind;
+import dev.ordeal.nemesis.system.Container.Volume;
+import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.systems.compose.ComposeService.Condition;
+import dev.ordeal.systems.image.Accounts;
+import dev.ordeal.systems.image.ImageConfig;
+import dev.ordeal.systems.image.ImageSource;
+import dev.ordeal.systems.image.Images;
+import dev.ordeal.systems.image.UnpackedImage;
+import dev.ordeal.systems.image.UnpackedImage.MountPoint;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A service together with its image: what Docker would start, and where.
+public final class ServiceImage {
+    private static final String USUAL_PATH =
+            "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    /// Each machine has these on its disk.
+    private static final List<String> TEMPORARY = List.of("/tmp", "/var/tmp");
+
+    private final ComposeService service;
+    private final ImageSource source;
+    private final Set<Condition> conditions;
+    private final Images images;
+    private volatile @Nullable UnpackedImage unpacked;
+
+    public ServiceImage(ComposeFile file, ComposeService service, Images images) {
+        this.service = service;
+        this.source = file.imageOf(service);
+        this.conditions = file.conditionsOn(service);
+        this.images = images;
+    }
+
+    /// Gets and unpacks the image. The other methods need that, in this process or an earlier one.
+    public void prepare(Consumer<String> notes) {
+        try {
+            images.prepare(source, mountPoints(), notes);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private List<MountPoint> mountPoints() {
+        return Stream.concat(
+                        service.mounts.stream()
+                                .map(mount -> new MountPoint(mount.target(), mount.isFile())),
+                        Stream.of(new MountPoint(service.workingDirectory, false)))
+                .toList();
+    }
+
+    private UnpackedImage image() {
+        try {
+            UnpackedImage image =
+                    unpacked == null ? images.prepared(source, mountPoints()) : unpacked;
+            unpacked = image;
+            return image;
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private ImageConfig config() {
+        return image().index().config();
+    }
+
+    private Accounts.User user() {
+        try {
+            return image().index()
+                    .accounts()
+                    .user(service.user.isEmpty() ? config().start().user() : service.user);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private ClusterException failure(IOException e) {
+        return new ClusterException(
+                "the image of %s: %s"
+                        .formatted(
+                                service.name,
+                                e instanceof FileSystemException ? e : e.getMessage()),
+                e);
+    }
+
+    /// A service with an entry point of its own does not get the image's command.
+    public Launch launch(String hostname) {
+        ImageConfig.Start start = config().start();
+        List<String> command =
+                new ArrayList<>(Objects.requireNonNullElse(service.entrypoint, start.entrypoint()));
+        if (command.equals(List.of(""))) {
+            command.clear();
+        }
+        command.addAll(
+                Objects.requireNonNullElse(
+                        service.command, service.entrypoint == null ? start.command() : List.of()));
+        if (command.isEmpty()) {
+            throw failure(new IOException("it has no command: give the service one"));
+        }
+        SortedMap<String, String> environment =
+                new TreeMap<>(
+                        Map.of("PATH", USUAL_PATH, "HOME", user().home(), "HOSTNAME", hostname));
+        start.environment().stream()
+                .map(variable -> variable.split("=", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(parts -> environment.put(parts[0], parts[1]));
+        environment.putAll(service.environment);
+        return new Launch(command, environment, new TreeMap<>(), List.of(), new TreeSet<>());
+    }
+
+    public Container container() {
+        UnpackedImage image = image();
+        String directory =
+                image.resolve(
+                        service.workingDirectory.isEmpty()
+                                ? config().start().workingDirectory()
+                                : service.workingDirectory);
+        SortedMap<String, Volume> volumes = new TreeMap<>();
+        Consumer<Volume> add = volume -> volumes.put(volume.target(), volume);
+        add.accept(ofImage(Kind.PROGRAM, image.resolve("/run")));
+        config().volumes().forEach(path -> add.accept(ofImage(Kind.DATA, image.resolve(path))));
+        Map<String, Container.Owner> owners = new TreeMap<>(image.index().owners());
+        for (ServiceMount mount : service.mounts) {
+            String target = image.resolve(mount.target());
+            Path users = mount.source();
+            add.accept(
+                    users == null
+                            ? ofImage(mount.kind(), target)
+                            : new Volume(mount.kind(), users, target));
+            if (users != null) {
+                owners.keySet().removeIf(path -> path.startsWith(target + "/"));
+                owners.put(target, user().ids());
+            }
+        }
+        if (!directory.equals("/")
+                && Stream.concat(TEMPORARY.stream(), volumes.keySet().stream())
+                        .noneMatch(Path.of(directory)::startsWith)) {
+            add.accept(ofImage(Kind.PROGRAM, directory));
+        }
+        return new Container(
+                image.index().id(),
+                image.root(),
+                directory,
+                user().ids(),
+                user().groups(),
+                owners,
+                List.copyOf(volumes.values()));
+    }
+
+    private Volume ofImage(Kind kind, String target) {
+        return new Volume(kind, Path.of(image().root() + target), target);
+    }
+
+    /// The command that must succeed before the service counts as ready; empty if there is none. A service that others need only
+    /// started may never be healthy without them, and the check of an image may be meant for another of its commands.
+    public List<String> healthcheck() {
+        boolean isAwaited = conditions.contains(Condition.SERVICE_HEALTHY);
+        List<String> test =
+                isAwaited && service.healthcheck.isEmpty()
+                        ? config().healthcheck()
+                        : service.healthcheck;
+        if (test.size() < 2 || (!isAwaited && !conditions.isEmpty())) {
+            return List.of();
+        }
+        List<String> words = test.subList(1, test.size());
+        return test.getFirst().equals("CMD-SHELL")
+                ? Stream.concat(Stream.of("/bin/sh", "-c"), words.stream()).toList()
+                : words;
+    }
+
+    /// The ports of which it probably opens one. A worker often has the image of a server, with another command.
+    public List<Integer> likelyPorts() {
+        boolean isServer =
+                !conditions.isEmpty() || (service.command == null && service.entrypoint == null);
+        return service.ports.isEmpty() && isServer ? config().ports() : service.ports;
+    }
+}

@@ -1,0 +1,113 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.TestedSystem.Port;
+import dev.ordeal.systems.compose.ComposeFile;
+import dev.ordeal.systems.compose.ComposeService;
+import dev.ordeal.systems.compose.ServiceImage;
+import dev.ordeal.systems.image.Images;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// The services of a compose file, as virtual time runs them from their images.
+public final class ComposedServices {
+    private final ComposeSection section;
+    final ComposeFile file;
+    private final Map<ComposeService, ServiceImage> images = new LinkedHashMap<>();
+
+    ComposedServices(ComposeSection section) {
+        this.section = section;
+        file = read(section.file(), section.without());
+        section.writable()
+                .forEach((name, directories) ->
+                        file.named(name)
+                                .ifPresent(service -> directories.forEach(service::addVolume)));
+        Images store = new Images(Images.userCache(), section.images());
+        file.services()
+                .forEach(service -> images.put(service, new ServiceImage(file, service, store)));
+        check(section.keys());
+    }
+
+    /// Reads a compose file with the user's variables.
+    ///
+    /// @throws InvalidSystemException with all its problems
+    public static ComposeFile read(Path path, List<String> without) {
+        YamlFile yaml = new YamlFile(path);
+        Path here = Objects.requireNonNull(path.toAbsolutePath().normalize().getParent());
+        ComposeFile file = new ComposeFile(yaml.root(), here, System.getenv(), without, yaml::add);
+        yaml.throwIfAny();
+        return file;
+    }
+
+    private void check(Section keys) {
+        List<String> names = withNodes().map(service -> service.name).toList();
+        String missing =
+                "compose.%s: there is no service \"%s\"; choose from " + String.join(", ", names);
+        section.nodes().stream()
+                .filter(name -> !names.contains(name))
+                .forEach(name -> keys.problem("nodes", missing.formatted("nodes", name)));
+        section.without().stream()
+                .filter(name -> !file.mentions(name))
+                .forEach(name -> keys.problem("without", missing.formatted("without", name)));
+        section.writable().keySet().stream()
+                .filter(name -> !file.mentions(name))
+                .forEach(name -> keys.problem("writable", missing.formatted("writable", name)));
+        section.images().stream()
+                .filter(tar -> !Files.isRegularFile(tar))
+                .forEach(tar ->
+                        keys.problem(
+                                "images",
+                                "compose.images: there is no file "
+                                        + tar
+                                        + ": write it with docker save"));
+        int nodes = withNodes().mapToInt(service -> service.count).sum();
+        if (nodes > Services.MOST_NODES) {
+            keys.problem(
+                    "file",
+                    "the services have %s nodes together, and %s are possible: leave some out with compose.without"
+                            .formatted(nodes, Services.MOST_NODES));
+        }
+    }
+
+    private Stream<ComposeService> withNodes() {
+        return file.services().stream().filter(service -> !file.isJob(service));
+    }
+
+    /// @param ports and `ready`: those of the description, for the services that clients call
+    List<ServiceDescription> describe(List<Port> ports, Readiness ready, UserCommands commands) {
+        return withNodes().map(service -> describe(service, ports, ready, commands)).toList();
+    }
+
+    private ServiceDescription describe(
+            ComposeService service, List<Port> ports, Readiness ready, UserCommands commands) {
+        ServiceImage image = image(service);
+        boolean isCalled = section.nodes().contains(service.name);
+        List<Port> own =
+                service.ports.stream().map(number -> new Port(number.toString(), number)).toList();
+        Readiness healthy = new ContainerReadiness(image, isCalled ? ready : null, commands);
+        return new ServiceDescription(
+                service.name,
+                service.count,
+                isCalled ? ports : own,
+                node -> image.launch(node.id().name()),
+                isCalled && ready instanceof Readiness.Answers ? ready : healthy,
+                file.awaitedBy(service).stream().map(other -> other.name).toList());
+    }
+
+    List<String> called() {
+        return section.nodes();
+    }
+
+    Path path() {
+        return section.file();
+    }
+
+    ServiceImage image(ComposeService service) {
+        return Objects.requireNonNull(images.get(service));
+    }
+}

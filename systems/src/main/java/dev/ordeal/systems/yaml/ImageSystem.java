@@ -1,0 +1,72 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.Container;
+import dev.ordeal.nemesis.system.FromImages;
+import dev.ordeal.nemesis.system.Service;
+import dev.ordeal.systems.compose.ComposeService;
+import dev.ordeal.systems.compose.ServiceImage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+
+/// A described system whose services are those of a compose file, in virtual time.
+class ImageSystem extends YamlSystem implements FromImages {
+    private final ComposedServices composed;
+
+    ImageSystem(Description description, ComposedServices composed) {
+        super(description);
+        this.composed = composed;
+    }
+
+    private ComposeService serviceOf(NodeId node) {
+        return composed.file.named(services(usualNodes()).of(node).name()).orElseThrow();
+    }
+
+    @Override
+    public void prepareImages(Consumer<String> notes) {
+        composed.file.services().forEach(service -> composed.image(service).prepare(notes));
+    }
+
+    @Override
+    public Container container(NodeId node) {
+        return composed.image(serviceOf(node)).container();
+    }
+
+    @Override
+    public SortedSet<String> aliases(NodeId node) {
+        return serviceOf(node).aliases;
+    }
+
+    @Override
+    public List<Job> jobsBefore(NodeId node) {
+        return composed.file.awaitedBy(serviceOf(node)).stream()
+                .filter(composed.file::isJob)
+                .map(this::job)
+                .toList();
+    }
+
+    private Job job(ComposeService service) {
+        NodeId machine = Service.of(service.name, 1, List.of()).nodes().getFirst();
+        ServiceImage image = composed.image(service);
+        return new Job(machine, image.launch(machine.name()), image.container());
+    }
+
+    @Override
+    public List<Path> definitions() {
+        return List.of(composed.path());
+    }
+
+    @Override
+    public Map<String, String> variables() {
+        return composed.file.variables();
+    }
+
+    @Override
+    public Optional<String> reservation() {
+        return composed.file.notHonoured();
+    }
+}

@@ -1,0 +1,188 @@
+package dev.ordeal.systems.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.nemesis.system.Container;
+import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.systems.image.Images;
+import dev.ordeal.systems.image.TestImage;
+import dev.ordeal.systems.yaml.ComposedServices;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ComposeFileTest {
+    private static final String CONFIG =
+"""
+{"Entrypoint": ["entry"], "Cmd": ["serve"], "Env": ["A=image", "B=image"], "WorkingDir": "/app", "User": "app",
+ "Volumes": {"/data": {}}, "ExposedPorts": {"80/tcp": {}, "53/udp": {}}, "Healthcheck": {"Test": ["CMD", "ping"]}}
+""";
+
+    @TempDir private Path folder;
+
+    private ComposeFile read(String text) throws IOException {
+        return ComposedServices.read(
+                Files.writeString(folder.resolve("compose.yml"), text), List.of());
+    }
+
+    private ServiceImage image(ComposeFile file, String service) throws IOException {
+        Path tar =
+                TestImage.save(
+                        folder.resolve("images.tar"),
+                        "app:latest",
+                        CONFIG,
+                        "etc/passwd=app:x:7:8::/home/app:/bin/sh");
+        ServiceImage image =
+                new ServiceImage(
+                        file,
+                        file.named(service).orElseThrow(),
+                        new Images(folder.resolve("cache"), List.of(tar)));
+        image.prepare(note -> {});
+        return image;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "$SET/${SET}x, 1/1x",
+        "${EMPTY:-a}${EMPTY-b}${NONE-c}, ac",
+        "${SET:+a}${EMPTY:+b}${EMPTY+c}, ac",
+        "${NONE:-${SET}}, 1",
+        "$$SET $1 $, $SET $1 $"
+    })
+    void variablesAreFilledIn(String text, String filled) {
+        assertThat(new Interpolation(Map.of("SET", "1", "EMPTY", "")::get).fill(text))
+                .isEqualTo(filled);
+    }
+
+    @Test
+    void anEnvFileIsReadAsPeopleSaveIt() throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve(".env"),
+                        "\uFEFF# note\r\nexport A = a#1 # note\r\nB='$A\nb'\nC=\"$A\\n\\$\\\"\" # note\nD=\nE\nF");
+
+        assertThat(EnvFile.read(file, Map.of("E", "e")::get))
+                .isEqualTo(Map.of("A", "a#1", "B", "$A\nb", "C", "a#1\n$\"", "D", "", "E", "e"));
+    }
+
+    @Test
+    void theFileGoesBeforeTheImage() throws IOException {
+        Files.writeString(folder.resolve(".env"), "OF_DOT_ENV=dot");
+        ComposeFile file =
+                read(
+"""
+services:
+  plain: &plain {image: app, environment: [B=$OF_DOT_ENV]}
+  worker:
+    command: work --name="a b" '' c\\ d
+    <<: *plain
+  other: {<<: [*plain], entrypoint: [sh], environment: {A: 010, NOT_OF_USER: }}
+""");
+
+        assertThat(image(file, "plain").launch("n").command()).containsExactly("entry", "serve");
+        Launch worker = image(file, "worker").launch("n");
+        assertThat(worker.command()).containsExactly("entry", "work", "--name=a b", "", "c d");
+        assertThat(worker.environment())
+                .containsAllEntriesOf(Map.of("A", "image", "B", "dot", "HOME", "/home/app"));
+        Launch other = image(file, "other").launch("n");
+        assertThat(other.command()).containsExactly("sh");
+        assertThat(other.environment())
+                .containsEntry("A", "010")
+                .containsOnlyKeys("A", "B", "HOME", "HOSTNAME", "PATH");
+    }
+
+    @Test
+    void volumesRunAndTheWorkingDirectoryAreOnTheDisk() throws IOException {
+        ComposeFile file =
+                read(
+"""
+services:
+  api:
+    image: app
+    volumes: [".:/src:ro", "./missing:/logs/", {type: volume, source: v, target: /v}]
+    tmpfs: /cache:size=1m
+""");
+
+        Container container = image(file, "api").container();
+
+        assertThat(container.volumes())
+                .map(volume -> volume.kind() + " " + volume.target())
+                .containsExactly(
+                        "PROGRAM /app",
+                        "TMPFS /cache",
+                        "DATA /data",
+                        "DATA /logs",
+                        "PROGRAM /run",
+                        "READ_ONLY /src",
+                        "DATA /v");
+        assertThat(container.user()).isEqualTo(new Container.Owner(7, 8));
+        assertThat(file.notHonoured()).isEmpty();
+    }
+
+    @Test
+    void dependenciesSayWhatIsAwaited() throws IOException {
+        ComposeFile file =
+                read(
+"""
+services:
+  worker: {image: app, command: work, depends_on: {migrate: {condition: service_completed_successfully}}}
+  migrate: {image: app, links: ["db:sql"], depends_on: {db: {condition: service_healthy}}}
+  db: {image: app}
+  debug: {image: app, profiles: [debug]}
+""");
+
+        assertThat(file.services()).map(file::isJob).containsExactly(false, true, false);
+        assertThat(file.awaitedBy(file.services().getFirst()))
+                .map(service -> service.name)
+                .containsExactly("db", "migrate");
+        assertThat(file.services().getLast().aliases).containsExactly("sql");
+        assertThat(image(file, "db").healthcheck()).containsExactly("ping");
+        assertThat(image(file, "db").likelyPorts()).containsExactly(80);
+        assertThat(image(file, "worker").healthcheck()).isEmpty();
+        assertThat(image(file, "worker").likelyPorts()).isEmpty();
+    }
+
+    @Test
+    void whatIsNotHonouredIsNamed() throws IOException {
+        assertThat(
+                        read(
+"""
+services:
+  a: {image: app, restart: always, volumes: ["v:/v", "./engine.sock:/run/engine.sock"], labels: [x]}
+  b: {image: app, restart: "no", volumes: ["v:/v"], privileged: true}
+""")
+                                .notHonoured()
+                                .orElseThrow())
+                .endsWith(
+                        ": the volume /run/engine.sock (a); restart (a); sharing of the volume at /v (a, b); privileged (b)");
+    }
+
+    @Test
+    void allMistakesAreReportedWithTheirLines() {
+        assertThatThrownBy(() ->
+                        read(
+"""
+services:
+  a:
+    image: ${NOT_OF_USER:?which one}
+    command: echo "open
+    depends_on: [c]
+    env_file: none.env
+  b: {depends_on: [b]}
+"""))
+                .hasMessageContainingAll(
+                        ":3: services.a.image: set the variable NOT_OF_USER",
+                        ":4: services.a.command: a quote",
+                        ":5: services.a.depends_on: there is no service \"c\"",
+                        ":6: services.a.env_file: there is no file",
+                        ":7: services.b.image: a service needs",
+                        "b would wait for itself");
+    }
+}
