@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,5 +101,46 @@ final class InstallationTest {
                 .containsEntry("TZ", "UTC")
                 .containsKey("OPENSSL_ia32cap")
                 .doesNotContainKey("TERM");
+    }
+
+    @Test
+    void aSystemThatNamesItsVariablesGetsNoOthers() throws IOException {
+        TestedSystem system =
+                new TestedSystem() {
+                    @Override
+                    public String name() {
+                        return "mine";
+                    }
+
+                    @Override
+                    public List<Port> ports() {
+                        return List.of();
+                    }
+
+                    @Override
+                    public Launch launch(Placement node) {
+                        return Launch.of("sh");
+                    }
+
+                    @Override
+                    public Client open(Placement node, long process) {
+                        throw new UnsupportedOperationException();
+                    }
+
+                    @Override
+                    public Optional<List<String>> inheritedVariables() {
+                        return Optional.of(List.of("TOKEN"));
+                    }
+                };
+        Map<String, String> one =
+                Variables.of(system, Map.of("TOKEN", "t", "PATH", "/bin", "HOME", "/a"), "sh");
+
+        assertThat(one)
+                .containsEntry("TOKEN", "t")
+                .isEqualTo(
+                        Variables.of(
+                                system,
+                                Map.of("TOKEN", "t", "PATH", "/none:/bin", "EDITOR", "vi"),
+                                "sh"));
     }
 }

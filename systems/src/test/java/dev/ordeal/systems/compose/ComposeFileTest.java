@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.systems.fetch.Fetched;
 import dev.ordeal.systems.image.Images;
 import dev.ordeal.systems.image.TestImage;
 import dev.ordeal.systems.yaml.ComposedServices;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +28,12 @@ final class ComposeFileTest {
 """;
 
     @TempDir private Path folder;
+
+    /// JUnit would warn of each link in an image.
+    @AfterEach
+    void deleteCache() throws IOException {
+        Fetched.delete(folder.resolve("cache"));
+    }
 
     private ComposeFile read(String text) throws IOException {
         return ComposedServices.read(

@@ -159,7 +159,7 @@ final class DescriptionTest {
                         "ordeal.yaml:2: there is no key \"volumes\": correct it or leave it out;"
                                 + " there are name, services, ports, attach, compose, nodes, start, environment,"
                                 + " files, links, ready, leader, members, client_of, client, claims,"
-                                + " lacks, log, checks"),
+                                + " lacks, log, checks, inherit"),
                 Arguments.of(
                         "{client: 8000, peer: 9000}",
                         "{peer: 9000}",

@@ -19,6 +19,10 @@ ports: {client: 8000, peer: 9000}
 #   {peers:FORMAT}    FORMAT for each node, separated by commas; {others:FORMAT} leaves out this node
 start: [START]
 
+# Which of your own variables programs get with --cluster virtual: none, all, or a list such as [PATH, STORE_TOKEN]. With none, a
+# seed gives the same run in each shell.
+inherit: none
+
 # environment: {STORE_HOME: "{data}"}
 # files: {"conf/store.conf": "listen = {listen:client}\n"}      # files that are written to the node's folder before it starts
 
