@@ -8,7 +8,7 @@
   const runs = site.runs.map(({ name, summary }) => {
     const f = summary.figures;
     return {
-      ...summary, name, figures: f, at: Date.parse(summary.startedAt) || 0,
+      ...summary, cluster: summary.cluster === "jvm" ? "one-jvm" : summary.cluster, name, figures: f, at: Date.parse(summary.startedAt) || 0,
       // The time where the run was, not where the reader is.
       day: summary.startedAt.slice(0, 10), time: summary.startedAt.slice(11, 16),
       fault: summary.faults.join(" + ") || "no faults",
@@ -68,6 +68,7 @@
     { head: "Started", by: (run) => run.at, cell: (run) => el("a", { href: link(run) }, run.day ? run.day + " " + run.time : run.name), kind: "time" },
     { head: "Verdict", by: (run) => run.verdict, cell: (run) => badge(run.verdict) },
     { head: "Result", by: (run) => run.sentence, cell: (run) => withTip(el("span", {}, clip(run.sentence, 100)), [run.name, run.sentence, "seed " + run.seed, run.bug && "planted bug: " + run.bug]), kind: "result" },
+    { head: "Seed", by: (run) => Number(run.seed), cell: (run) => run.seed, kind: "number" },
     { head: "System", by: (run) => run.system, cell: (run) => run.system },
     { head: "Workload", by: (run) => run.workload, cell: (run) => run.workload },
     { head: "Faults", by: (run) => run.fault, cell: (run) => run.fault },
@@ -207,7 +208,7 @@
     const body = byId("nights").querySelector(".body");
     body.querySelector(".grid")?.remove();
     body.append(stage);
-    trend(stage, "Coverage of each night", site.nights.map((night) => Date.parse(night.night.slice(0, 10)) || 0),
+    trend(stage, "Coverage of each nightly run", site.nights.map((night) => Date.parse(night.night.slice(0, 10)) || 0),
       names(coverage, (all) => all).map((name) => [name, coverage.map((all) => all[name] ?? null)]), short, true);
   }
   function trend(grid, title, xs, lines, format, log = false) {
@@ -244,7 +245,7 @@
     for (const part of parts) part(found);
   }
   const inADay = runs.filter((run) => run.at > latest - DAY);
-  const tiles = [["Runs", count(runs.length)], ...["valid", "violated", "undecided", "failed"].map((verdict) => ["Last day: " + verdict, count(inADay.filter((run) => run.verdict === verdict).length)])];
+  const tiles = [["Runs", count(runs.length)], ...["valid", "violated", "undecided", "failed", "unfinished"].map((verdict) => ["Last day: " + verdict, count(inADay.filter((run) => run.verdict === verdict).length)])];
   byId("tiles").append(...tiles.map(([name, value]) => el("div", {}, el("dt", {}, name), el("dd", {}, value))));
   addEventListener("hashchange", () => { readAddress(); show(); });
   readAddress();

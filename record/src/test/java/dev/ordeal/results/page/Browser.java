@@ -46,6 +46,12 @@ public record Browser(Path program) {
     ///
     /// @param fragment the end of the address, such as `#runs`; or empty
     public Opened open(Path page, String fragment) throws IOException, InterruptedException {
+        return open(page, fragment, 1320);
+    }
+
+    /// The same in a window of this many pixels.
+    public Opened open(Path page, String fragment, int width)
+            throws IOException, InterruptedException {
         Path dom = page.resolveSibling("dom.html");
         Path log = page.resolveSibling("browser.log");
         Process process =
@@ -61,7 +67,7 @@ public record Browser(Path program) {
                                 "--disable-sync",
                                 "--disable-dev-shm-usage",
                                 "--user-data-dir=" + page.resolveSibling("profile"),
-                                "--window-size=1320,2000",
+                                "--window-size=" + width + ",2000",
                                 "--virtual-time-budget=5000",
                                 "--enable-logging=stderr",
                                 "--v=0",

@@ -25,6 +25,18 @@ final class MessagePageIT {
         assertThat(section)
                 .contains(">[held by a cut until 1.5003 s] copy x v2</text>")
                 .contains(">&lt;img src=x onerror=alert(1)&gt;</text>")
+                .contains("hidden=\"\">Scroll sideways")
                 .doesNotContain("<img");
+    }
+
+    @Test
+    void aNarrowWindowSaysThatTheDiagramScrolls() throws Exception {
+        String html = HtmlReport.of(MessageDiagramTest.run(folder, MessageDiagramTest.MESSAGES));
+
+        Browser.Opened opened =
+                Browser.installed()
+                        .open(Files.writeString(folder.resolve("page.html"), html), "", 390);
+
+        assertThat(opened.dom()).contains("<p class=\"notice\">Scroll sideways");
     }
 }

@@ -64,8 +64,9 @@ final class SitePageIT {
                     .write(results);
         }
         assertThat(open(""))
+                .contains(">Seed</button>", "<dt>Last day: unfinished</dt>")
                 .contains(">300 runs<", "Throughput, ok per second", "<canvas")
-                .containsOnlyOnce("<h3>Coverage of each night</h3>")
+                .containsOnlyOnce("<h3>Coverage of each nightly run</h3>")
                 .contains(
                         "no new violation, 1 known",
                         "elections fell by half",

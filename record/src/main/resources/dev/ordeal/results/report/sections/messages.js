@@ -34,9 +34,11 @@
     [link, "sent at " + time(arrow.sentNanos) + (arrives ? ", arrived at " + time(arrow.arrivedNanos) : ""), arrow.trouble, arrow.text]);
   }
 
-  const stage = el("div", { class: "scroll" });
+  const stage = el("div", { class: "scroll", tabindex: 0 });
+  const scrolls = el("p", { class: "notice" }, "Scroll sideways for the rest of the diagram →");
   function draw() {
     const width = Math.max(stage.clientWidth, textX + 420), height = TOP + (rows.length + 0.5) * ROW;
+    scrolls.hidden = width <= stage.clientWidth;
     stage.replaceChildren(svg("svg", { width, height, role: "img", "aria-label": "Messages around the evidence; the section As text has the first of them" },
       rows.map((row, i) => (row.mark ? drawMark(row.mark, y(i), width) : null)),
       data.columns.flatMap((name, column) => [
@@ -45,6 +47,6 @@
       rows.map((row, i) => svg("text", { class: "small", x: GUTTER - 8, y: y(i) + 4, "text-anchor": "end" }, time(row.nanos))),
       rows.map((row, i) => (row.arrow ? drawArrow(row.arrow, y(i), width) : null))));
   }
-  body.append(el("p", { class: "hint" }, data.caption + ": first those that name the keys and values of the evidence. Time runs downwards, not to scale."), stage);
+  body.append(el("p", { class: "hint" }, data.caption + ": first those that name the keys and values of the evidence. Time runs downwards, not to scale."), scrolls, stage);
   pictures.push(draw);
 }
