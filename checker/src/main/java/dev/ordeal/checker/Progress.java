@@ -76,7 +76,7 @@ final class Progress {
             }
         }
         details.put("healedNanos", healed);
-        String since = hit.isEmpty() ? "the load had ended" : "the last fault was lifted";
+        String since = hit.isEmpty() ? "the load had ended" : "the last fault was healed";
         if (lifted) {
             if (IntStream.range(0, history.size())
                     .noneMatch(i -> UNREADABLE.contains(history.f(i)))) {
@@ -85,7 +85,7 @@ final class Progress {
             answered("write", since);
         } else {
             // Earlier there are the start of the cluster and the faults.
-            open.add("the run ended before a fault was lifted, so progress was not tested");
+            open.add("the run ended before a fault was healed, so progress was not tested");
         }
         if (!run.nodes().isEmpty()) {
             converged();

@@ -166,7 +166,7 @@ class ProgressTest {
                         new Expectations(List.of("kill"), 0, 0, 5 * SECOND));
         Verdict verdict = Progress.check(run).verdict();
         assertThat(verdict).isInstanceOf(Verdict.Undecided.class);
-        assertThat(verdict.sentence()).contains("before a fault was lifted");
+        assertThat(verdict.sentence()).contains("before a fault was healed");
     }
 
     @Test

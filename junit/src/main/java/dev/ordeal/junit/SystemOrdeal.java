@@ -112,7 +112,9 @@ public final class SystemOrdeal {
     public SystemOrdeal cluster(String kind) {
         if (kind.equals("jvm") || kind.equals("one-jvm")) {
             throw new IllegalArgumentException(
-                    "a test runs nodes in virtual time with ordeal.nodes(…), not with cluster(\"jvm\")");
+                    "a test runs nodes in virtual time with ordeal.nodes(…), not with cluster(\""
+                            + kind
+                            + "\")");
         }
         String problem = "there is no cluster \"" + kind + "\"";
         cluster = ClusterKind.named(kind).orElseThrow(() -> new IllegalArgumentException(problem));

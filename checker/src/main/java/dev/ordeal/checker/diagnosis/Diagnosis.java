@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// @param kind in the usual terms: `stale read`, `lost update`, `two holders`
 /// @param happened the events, with their operations and times
 public record Diagnosis(String kind, String happened) {
+    /// Stored signatures have this kind. Sentences say "not linearizable".
+    private static final String NO_ORDER = "no order";
+
     static final String CAME_BACK = "a value came back";
 
     private static final List<Function<Core, Optional<Diagnosis>>> DIAGNOSES =
@@ -48,7 +51,7 @@ public record Diagnosis(String kind, String happened) {
     /// The same, or else a kind that says what the operations are about, with the words of whoever found the violation.
     public static Diagnosis of(History history, int[] operations, String found) {
         if (operations.length == 0) {
-            return new Diagnosis("no order", found);
+            return new Diagnosis(NO_ORDER, found);
         }
         Core core = new Core(history, operations);
         return of(core).orElseGet(() -> new Diagnosis(OtherKinds.of(core), found));
@@ -56,6 +59,11 @@ public record Diagnosis(String kind, String happened) {
 
     /// The whole sentence: `stale read of k1: n3 still answered 3150, 199 ms after n5 had replaced it with 3345`.
     public String sentence(@Nullable Object key) {
+        if (kind.equals(NO_ORDER)) {
+            return (key == null ? "" : Descriptions.value(key) + " is ")
+                    + "not linearizable: "
+                    + happened;
+        }
         String of = kind.equals(CAME_BACK) ? " to " : " of ";
         return kind + (key == null ? "" : of + Descriptions.value(key)) + ": " + happened;
     }

@@ -112,7 +112,7 @@ public sealed interface NemesisEvent {
             }
             if (missed > 0) {
                 parts.add(
-                        "%s of %s arrivals found every client waiting and were left out"
+                        "%s of %s operations were skipped: all clients were busy"
                                 .formatted(missed, arrivals));
             }
             return String.join("; ", parts);

@@ -45,7 +45,7 @@ public final class Descriptions {
     }
 
     /// The sentence for a core without a more specific one.
-    static String core(History history, int[] core) {
+    static String core(History history, int[] core, String level) {
         String operations =
                 Arrays.stream(core)
                         .limit(MAX_NAMED)
@@ -53,7 +53,7 @@ public final class Descriptions {
                         .collect(Collectors.joining("; "));
         return (core.length == 1
                         ? "nothing that anyone did explains "
-                        : "no order explains these " + core.length + " operations together: ")
+                        : "these " + core.length + " operations are not " + level + ": ")
                 + operations
                 + (core.length > MAX_NAMED ? "; …" : "");
     }

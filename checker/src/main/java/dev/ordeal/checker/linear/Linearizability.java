@@ -207,7 +207,10 @@ public final class Linearizability {
         int[] smallest =
                 Cores.smallest(part, model, budget, places.filter(part::required).toArray());
         int[] core = part.operations(smallest);
-        String words = sentence.isEmpty() ? Descriptions.core(part.history(), core) : sentence;
+        String words =
+                sentence.isEmpty()
+                        ? Descriptions.core(part.history(), core, "linearizable")
+                        : sentence;
         Decision decision = new Decision.NotLinearizable(words, core);
         return new PartResult(part, decision, result.engine, result.why, result.nanos);
     }

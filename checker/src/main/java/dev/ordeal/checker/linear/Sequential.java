@@ -60,7 +60,8 @@ public final class Sequential {
                                 : attempt(parts, model, fewer, budget.part(STEPS_AN_ATTEMPT)));
         int[] operations = core.stream().toArray();
         return new Decision.NotLinearizable(
-                Descriptions.core(parts[0].history(), operations), operations);
+                Descriptions.core(parts[0].history(), operations, "sequentially consistent"),
+                operations);
     }
 
     private static Decision attempt(Part[] parts, Model<?> model, BitSet required, Budget budget) {

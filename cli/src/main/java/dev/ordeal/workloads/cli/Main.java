@@ -54,7 +54,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "ordeal",
         description =
-                "Puts a replicated system through faults and decides, with evidence, whether it kept its promises.",
+                "Chaos testing, linearizability checking and deterministic simulation, for databases and applications.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "%nTo begin with:%n",

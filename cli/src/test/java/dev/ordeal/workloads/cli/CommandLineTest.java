@@ -257,7 +257,7 @@ final class CommandLineTest {
         assertThat(err.toString().lines())
                 .singleElement()
                 .asString()
-                .contains("cannot write to the results folder", "--results");
+                .contains("cannot write to the results directory", "--results");
     }
 
     private static RunCommand parsed(String... arguments) {

@@ -190,7 +190,7 @@ final class LaboratoryCommandLineTest {
         assertThat(err.toString().lines())
                 .singleElement()
                 .asString()
-                .startsWith("ordeal: cannot write to the results folder " + file)
+                .startsWith("ordeal: cannot write to the results directory " + file)
                 .endsWith("choose another with --results DIR");
     }
 

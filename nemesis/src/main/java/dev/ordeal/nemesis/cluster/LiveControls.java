@@ -51,7 +51,7 @@ record LiveControls(TestedSystem system, NodeHost host) {
                                     + OR_SIMULATE);
             case MEMBERSHIP -> lacking(Membership.class, "have calls for it that Ordeal knows");
             case ELECTION_TIMEOUT ->
-                    lacking(ElectionTimeouts.class, "let their election time-outs be set");
+                    lacking(ElectionTimeouts.class, "let their election timeouts be set");
             case LEADER -> lacking(Leadership.class, "say which of them leads");
         };
     }

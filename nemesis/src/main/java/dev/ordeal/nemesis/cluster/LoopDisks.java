@@ -105,10 +105,10 @@ final class LoopDisks implements NodeDisks {
     public Optional<String> failure(DiskFailure failure, NodeId node) {
         return switch (failure) {
             case FULL -> of(node).isFull() ? Optional.of("has no room") : Optional.empty();
-            case FAIL -> of(node).syncFailure().map(why -> "fails to sync (" + why + ")");
+            case FAIL -> of(node).syncFailure().map(why -> "fails to fsync (" + why + ")");
             case SLOW ->
                     of(node).slowSync()
-                            .map(took -> "takes up to " + took.toMillis() + " ms to sync");
+                            .map(took -> "takes up to " + took.toMillis() + " ms to fsync");
             case FLIP -> Optional.empty();
         };
     }

@@ -138,7 +138,7 @@ final class NodeLives {
                 }
                 if (System.nanoTime() > deadline) {
                     throw new ClusterException(
-                            "%s does not take how to draw its election time-outs: %s"
+                            "%s does not take how to draw its election timeouts: %s"
                                     .formatted(node, e.getMessage()),
                             e);
                 }

@@ -285,7 +285,7 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
                 system instanceof ElectionTimeouts timeouts
                         && timeouts.storms(host.outside(node), Duration.ofMillis(800));
         String times =
-                storms ? "the shortest election time-outs" : "its election time-outs at random";
+                storms ? "the shortest election timeouts" : "its election timeouts at random";
         return new Finding(
                 storms == desired.inElectionStorm().contains(node),
                 node.name(),

@@ -166,6 +166,9 @@ public final class Faults {
     }
 
     private static String suggestion(String typed) {
+        if (typed.startsWith("crash")) {
+            return ". For a crash use kill, or power, which also loses writes without fsync";
+        }
         List<String> choices = new ArrayList<>(kinds());
         ALL.forEach(fault -> choices.add(fault.kind() + ":" + fault.variant()));
         String guess = Closest.suggestion(typed, choices);

@@ -88,8 +88,8 @@ final class VirtualDisks implements NodeDisks {
         Disk disk = of(node);
         return switch (failure) {
             case FULL -> disk.isFull() ? Optional.of("has no room") : Optional.empty();
-            case FAIL -> disk.isFailing() ? Optional.of("fails to sync") : Optional.empty();
-            case SLOW -> disk.isSlow() ? Optional.of("takes longer to sync") : Optional.empty();
+            case FAIL -> disk.isFailing() ? Optional.of("fails to fsync") : Optional.empty();
+            case SLOW -> disk.isSlow() ? Optional.of("takes longer to fsync") : Optional.empty();
             case FLIP -> Optional.empty();
         };
     }

@@ -61,7 +61,7 @@ final class PowerLosses {
                 deployment.wouldStart(node, machine.disk.afterKill());
             }
         } catch (IOException e) {
-            String found = " would not start again after a loss of power at this moment: ";
+            String found = " would not start again after a power failure at this moment: ";
             machine.cluster.breaches.broken("persistence", node + found + e.getMessage(), node);
         }
     }

@@ -355,7 +355,7 @@ public final class SimulatedCluster implements Cluster {
                     case RESET ->
                             "simulated messages need no connection, so use network:duplicate, or --cluster virtual";
                     case FAIL_SYNC ->
-                            "simulated syncs never fail, so use disk:full, or --cluster process";
+                            "a simulated fsync never fails, so use disk:full, or --cluster process";
                     case MEMBERSHIP, REPLACE_DISK ->
                             system.changesMembers()
                                     ? null
@@ -363,7 +363,7 @@ public final class SimulatedCluster implements Cluster {
                     case ELECTION_TIMEOUT ->
                             system.drawsElectionTimeouts()
                                     ? null
-                                    : system.name() + " draws no election time-outs";
+                                    : system.name() + " draws no election timeouts";
                     default -> null;
                 });
     }
@@ -558,7 +558,7 @@ public final class SimulatedCluster implements Cluster {
                     asked(() -> {
                         List<NodeId> storming =
                                 victims.stream().filter(it -> node(it).storms()).toList();
-                        String evidence = "the shortest time-out is drawn by " + storming;
+                        String evidence = "the shortest timeout is drawn by " + storming;
                         return new ProbeResult(storming.isEmpty() != expectEffect, evidence);
                     });
         };

@@ -62,7 +62,7 @@ public interface SimulatedNode extends AutoCloseable {
 
     /// Begins or ends an election storm, in which the node always uses the shortest election time-out.
     default void storm(boolean on) {
-        throw new UnsupportedOperationException("the system draws no election time-outs");
+        throw new UnsupportedOperationException("the system draws no election timeouts");
     }
 
     /// Whether the node reports an election storm.

@@ -17,6 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class FaultTest {
     @Test
+    void aCrashIsExplained() {
+        assertThatThrownBy(() -> Faults.parse("partition,crash"))
+                .hasMessageContaining("kill, or power");
+    }
+
+    @Test
     void aBareNameMeansAllItsVariants() {
         assertThat(Faults.parse("pause,kill"))
                 .containsExactly(

@@ -25,7 +25,7 @@ public final class NightSummary {
     /// @param signatures the memory after this night
     public static String markdown(Night night, Signatures signatures) {
         List<String> lines = new ArrayList<>();
-        lines.add("## %s, night of %s\n".formatted(night.suite(), night.night()));
+        lines.add("## %s, nightly run of %s\n".formatted(night.suite(), night.night()));
         lines.add("**%s**\n".formatted(cell(night.sentence())));
         night.warnings().forEach(warning -> lines.add("- " + cell(warning)));
         lines.add("\n| campaign | runs | valid | violated | undecided | failed | time |");

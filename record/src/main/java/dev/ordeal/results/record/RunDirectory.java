@@ -53,7 +53,7 @@ public record RunDirectory(Path path) {
 
     public static RecordException unwritable(Path results, IOException e) {
         return new RecordException(
-                "cannot write to the results folder %s (%s): choose another with --results DIR"
+                "cannot write to the results directory %s (%s): choose another with --results DIR"
                         .formatted(results.toAbsolutePath().normalize(), reason(e)),
                 e);
     }

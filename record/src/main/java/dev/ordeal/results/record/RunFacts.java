@@ -145,6 +145,11 @@ public record RunFacts(
         return Optional.of(whole.replaceFirst(" --disk (strict|lenient)", ""));
     }
 
+    /// What `--cluster` calls a cluster that files know by this name.
+    public static String clusterWord(String stored) {
+        return stored.equals("jvm") ? "one-jvm" : stored;
+    }
+
     /// The same run as one of a search.
     public RunFacts inSearch() {
         return new RunFacts(

@@ -68,7 +68,7 @@ public final class HtmlReport {
                 .formatted(
                         facts.workload(),
                         facts.nodes(),
-                        facts.cluster(),
+                        RunFacts.clusterWord(facts.cluster()),
                         kinds.isEmpty() ? "no" : String.join(", ", kinds),
                         Descriptions.chosen(facts.timeNanos()));
     }

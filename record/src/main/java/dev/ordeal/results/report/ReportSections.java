@@ -173,12 +173,16 @@ final class ReportSections {
     private static Map<String, Object> spec(RunFacts run) {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("Workload", run.workload() + ", " + Descriptions.plural(run.keys(), "key"));
-        String cluster = Descriptions.plural(run.nodes(), "node") + " (" + run.cluster() + ")";
+        String cluster =
+                Descriptions.plural(run.nodes(), "node")
+                        + " ("
+                        + RunFacts.clusterWord(run.cluster())
+                        + ")";
         facts.put("Cluster", cluster + (run.fsync() ? "" : ", without syncing to disk"));
         String timeout = Descriptions.chosen(run.timeoutNanos());
         facts.put(
                 "Clients",
-                "%s, together %s operations a second, time-out %s"
+                "%s, together %s operations a second, timeout %s"
                         .formatted(run.clients(), rate(run.rate()), timeout));
         facts.put("Load and faults for", Descriptions.chosen(run.timeNanos()));
         String faults = String.join(", ", run.faults());

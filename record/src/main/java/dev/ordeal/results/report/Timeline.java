@@ -57,7 +57,7 @@ record Timeline(
         }
 
         String ends() {
-            return "strike %s, %s, is lifted".formatted(id, fault);
+            return "strike %s, %s, is healed".formatted(id, fault);
         }
 
         @JsonProperty

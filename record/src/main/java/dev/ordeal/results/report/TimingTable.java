@@ -182,7 +182,7 @@ public final class TimingTable {
             }
             add(strike.fromNanos(), ACROSS, name + where + " (" + strike.effect() + ")");
             if (strike.toNanos() < timeline.endNanos()) {
-                add(strike.toNanos(), ACROSS, name + ": lifted");
+                add(strike.toNanos(), ACROSS, name + ": healed");
             }
             for (String node : nodes) {
                 HIT.forEach((kind, hit) -> {

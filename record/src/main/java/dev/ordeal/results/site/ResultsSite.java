@@ -90,7 +90,7 @@ public record ResultsSite(Path results) {
                 }
                 return runs;
             } catch (NoSuchFileException e) {
-                throw new RecordException("there is no results folder " + results, e);
+                throw new RecordException("there is no results directory " + results, e);
             } catch (IOException e) {
                 throw RunDirectory.unwritable(results, e);
             }

@@ -99,7 +99,7 @@ final class RunDirectoryTest {
         Path file = Files.writeString(results.resolve("taken"), "");
         assertThatExceptionOfType(RecordException.class)
                 .isThrownBy(() -> RunDirectory.create(file, NOON, "register"))
-                .withMessageContaining("cannot write to the results folder " + file)
+                .withMessageContaining("cannot write to the results directory " + file)
                 .withMessageContaining("--results")
                 .satisfies(e -> assertThat(e).message().hasLineCount(1));
     }

@@ -138,14 +138,14 @@ final class TimingTableTest {
                             0.400  ── phase load
                             0.500  ── strike 1, partition one: n3 | n1 n2 (took effect)
                             0.780                                          pre-candidate t1
-                            1.200  ── strike 1, partition one: lifted
+                            1.200  ── strike 1, partition one: healed
                             1.230                                          follower t1 of n1
                             1.500  ── strike 2, kill leader: n1 (took effect)
                                    KILLED
                             1.790                      votes n2 t2
                                                        candidate t2
                             1.793                      LEADER t2
-                            2.500  ── strike 2, kill leader: lifted
+                            2.500  ── strike 2, kill leader: healed
                             2.600  life 2: t1, log 17
                             2.640  follower t2 of n2
                             2.700  ── strike 3, pause leader: skipped, no node says that it leads

@@ -15,7 +15,7 @@ public final class DebianImage {
             write(folder, "", packages);
             return folder;
         } catch (IOException e) {
-            throw new UncheckedIOException("the folder of the image cannot be made", e);
+            throw new UncheckedIOException("the directory of the image cannot be made", e);
         }
     }
 
@@ -27,7 +27,7 @@ public final class DebianImage {
             write(download.folder(), "COPY . " + inside);
             return download.folder();
         } catch (IOException e) {
-            throw new UncheckedIOException("the folder of the image cannot be made", e);
+            throw new UncheckedIOException("the directory of the image cannot be made", e);
         }
     }
 

@@ -139,7 +139,7 @@ final class ClientProgram implements AutoCloseable {
         }
         if (!ended.over && (!ended.answered || lives >= LIVES)) {
             throw wrong(
-                    "answers no more, although it was started anew: it must answer each line that it reads, after a time-out with \"type\":\"info\" (%s)"
+                    "answers no more, although it was started anew: it must answer each line that it reads, after a timeout with \"type\":\"info\" (%s)"
                             .formatted(log));
         }
         shortLives = lives;

@@ -94,7 +94,7 @@ final class Description {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
             all.problem(
                     "name",
-                    "name must be made of letters, digits, dots and dashes, since folders are named after it, not \""
+                    "name must be made of letters, digits, dots and dashes, since directories are named after it, not \""
                             + name
                             + "\"");
         }

@@ -58,7 +58,7 @@ final class ServiceReader {
             if (Path.of(path).isAbsolute() || Path.of(path).normalize().startsWith("..")) {
                 service.problem(
                         "files",
-                        "files: \"%s\" must be a path in the node's own folder, such as conf/app.conf"
+                        "files: \"%s\" must be a path in the node's own directory, such as conf/app.conf"
                                 .formatted(path));
             }
         }

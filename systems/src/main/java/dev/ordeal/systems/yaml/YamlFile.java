@@ -97,7 +97,7 @@ final class YamlFile {
         } catch (IOException e) {
             throw new InvalidSystemException(
                     Files.isDirectory(file)
-                            ? file + ": this is a folder: name a file in it"
+                            ? file + ": this is a directory: name a file in it"
                             : file + ": it cannot be read: make it readable");
         }
         StringWriter text = new StringWriter();

@@ -40,7 +40,7 @@ public final class ZooKeeper extends JavaSystem implements Leadership, SelfConta
                 "a server answers reads from its own state; ZooKeeper documents that they may be stale");
         mode(
                 NEEDS_SNAPSHOT,
-                "a server does not start from its log alone, as by default; an early loss of power takes its first snapshot");
+                "a server does not start from its log alone, as by default; an early power failure takes its first snapshot");
         readyIsAnAnswer = true;
         claims = Claims.linearizable("register", "set", "lock", "ids");
     }

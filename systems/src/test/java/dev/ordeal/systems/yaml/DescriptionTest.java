@@ -216,7 +216,7 @@ final class DescriptionTest {
                 Arguments.of(
                         "conf/a.conf",
                         "../a.conf",
-                        "ordeal.yaml:6: files: \"../a.conf\" must be a path in the node's own folder, such as conf/app.conf"),
+                        "ordeal.yaml:6: files: \"../a.conf\" must be a path in the node's own directory, such as conf/app.conf"),
                 Arguments.of(
                         "\"{id}\"]",
                         "{id}]",

@@ -151,7 +151,7 @@ final class MachineIT {
                 """;
         assertThat(run(script, 1))
                 .containsExactly(
-                        "ordeal: the program wants to write /proc/sys/kernel/hostname, which it cannot: it has its folder, and /tmp for itself",
+                        "ordeal: the program wants to write /proc/sys/kernel/hostname, which it cannot: it has its directory, and /tmp for itself",
                         "one",
                         "ordeal: unsupported system call mount (MS_REMOUNT): returned EPERM",
                         "-1");

@@ -64,7 +64,7 @@ public record Shard(int number, int of) {
         if (total == null) {
             if (set.total == null || !environment.containsKey(set.total)) {
                 throw new IllegalArgumentException(
-                        "no variable says how many shards there are: write auto/10 for ten");
+                        "no environment variable says how many shards there are: write auto/10 for ten");
             }
             total = environment.get(set.total);
         }
@@ -76,7 +76,8 @@ public record Shard(int number, int of) {
     private static IllegalArgumentException unknown() {
         List<String> variables = SERVICES.stream().map(Variables::index).toList();
         return new IllegalArgumentException(
-                "no variable says which shard this is: set one of " + String.join(", ", variables));
+                "no environment variable says which shard this is: set one of "
+                        + String.join(", ", variables));
     }
 
     private static int number(String variable, @Nullable String text) {

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.system.RepeatedRequests;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,6 +86,11 @@ public record RunSpec(
         /// A system as such a cluster runs it.
         public TestedSystem running(TestedSystem system) {
             return this == VIRTUAL ? system.inVirtualTime() : system;
+        }
+
+        /// Its name for `--cluster` and in messages. Files have [#toString].
+        public String word() {
+            return RunFacts.clusterWord(toString());
         }
 
         /// Whether its disks can be strict or lenient.

@@ -68,10 +68,10 @@ public final class Failure {
 
     private static String reason(FileSystemException failure) {
         return switch (failure) {
-            case NoSuchFileException missing -> "no such file or folder";
+            case NoSuchFileException missing -> "no such file or directory";
             case AccessDeniedException denied -> "permission denied";
             case FileAlreadyExistsException there -> "there is a file with this name";
-            case NotDirectoryException file -> "it is not a folder";
+            case NotDirectoryException file -> "it is not a directory";
             default -> Objects.requireNonNullElse(failure.getReason(), "input/output error");
         };
     }

@@ -120,7 +120,10 @@ public final class LiveClusters {
             cluster.whyUnsupported(fault)
                     .ifPresent(why -> {
                         String what =
-                                "the " + spec.cluster() + " cluster cannot inject " + fault.text();
+                                "the "
+                                        + spec.cluster().word()
+                                        + " cluster cannot inject "
+                                        + fault.text();
                         throw new RunException(what + ": " + why);
                     });
         }

@@ -51,8 +51,8 @@ final class ShardTest {
                     11/10,   '',                                        there is no shard 11 of 10
                     3,       '',                                        'like 3/10, or auto/10'
                     three,   '',                                        'like 3/10, or auto/10'
-                    auto,    '',                                        no variable says which shard
-                    auto,    'JOB_COMPLETION_INDEX=2',                  no variable says how many
+                    auto,    '',                                        no environment variable says which shard
+                    auto,    'JOB_COMPLETION_INDEX=2',                  no environment variable says how many
                     auto/2,  'JOB_COMPLETION_INDEX=2',                  there is no shard 3 of 2
                     auto/2,  'JOB_COMPLETION_INDEX=two',                JOB_COMPLETION_INDEX is 'two'
                     """)

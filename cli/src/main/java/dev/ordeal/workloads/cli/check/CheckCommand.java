@@ -65,8 +65,8 @@ public final class CheckCommand extends OrdealCommand {
             converter = RunPath.class,
             description = {
                 "A file with a history, judged by --model. Each line is a JSON object with time, process, type, f, key and value, unless the file has another --format.",
-                "A run, judged by its own checks: its folder, its name, or a part of the name that no other run has.",
-                "Another folder, for every run and every history in it."
+                "A run, judged by its own checks: its directory, its name, or a part of the name that no other run has.",
+                "Another directory, for every run and every history in it."
             })
     private List<Path> paths;
 
@@ -100,7 +100,7 @@ public final class CheckCommand extends OrdealCommand {
             names = "--html",
             paramLabel = "FILE",
             description =
-                    "Write the report as an HTML page to this file. For several inputs it is a folder, with one page for each.")
+                    "Write the report as an HTML page to this file. For several inputs it is a directory, with one page for each.")
     private @Nullable Path html;
 
     @Option(
@@ -122,7 +122,7 @@ public final class CheckCommand extends OrdealCommand {
     @Option(
             names = "--results",
             paramLabel = "DIR",
-            description = "The folder for the results of --shard. Default: ${DEFAULT-VALUE}.")
+            description = "The directory for the results of --shard. Default: ${DEFAULT-VALUE}.")
     private Path results = Path.of("results");
 
     @Mixin private MasterOption master = new MasterOption();
@@ -252,7 +252,7 @@ public final class CheckCommand extends OrdealCommand {
             Files.createDirectories(html);
         } catch (IOException e) {
             throw new WrongArgument(
-                    "--html %s must be a folder because there are several inputs, but it cannot be created",
+                    "--html %s must be a directory because there are several inputs, but it cannot be created",
                     html);
         }
         Set<String> taken = new HashSet<>();

@@ -76,7 +76,7 @@ final class FolderSearch {
         } else if (Files.isDirectory(file)) {
             // What is in this folder too is found there.
             if (!file.toRealPath().startsWith(folder.toRealPath())) {
-                others.add(folder.relativize(file) + " (a link to a folder)");
+                others.add(folder.relativize(file) + " (a link to a directory)");
             }
         } else if (!Files.isReadable(file)) {
             problem.accept(file, "cannot be read: permission denied");

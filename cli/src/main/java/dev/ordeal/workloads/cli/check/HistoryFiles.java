@@ -92,7 +92,7 @@ final class HistoryFiles implements Serializable {
     @Option(
             names = "--join",
             description =
-                    "Judge the files of a folder that are named after clients as one history, also if their times do not overlap or they name the same client.")
+                    "Judge the files of a directory that are named after clients as one history, also if their times do not overlap or they name the same client.")
     private boolean join;
 
     @Option(

@@ -38,21 +38,21 @@ record Input(Path path, boolean run, long bytes) {
                 int before = found.size();
                 found.addAll(new FolderSearch(path, problem).inputs(others));
                 if (found.size() == before) {
-                    String neither = "holds neither a run (a folder with spec.json)";
+                    String neither = "holds neither a run (a directory with spec.json)";
                     problem.accept(path, neither + " nor a history of a known format");
                 }
             } else if (isStandardInput(path) || Files.exists(path)) {
                 // A pipe has no size until it was read.
                 found.add(new Input(path, false, 0));
             } else {
-                problem.accept(path, "there is no such file or folder");
+                problem.accept(path, "there is no such file or directory");
             }
         }
         List<Path> files = found.stream().map(Input::path).filter(Files::isRegularFile).toList();
         if (files.size() > 1 && ClientFiles.mayBelongTogether(files)) {
             others.accept(
                     files.getFirst(),
-                    "this file and the next are judged one by one, though they look like the clients of one history: if they are, give each client a number of its own, name them client-1, client-2, … and give their folder with --join");
+                    "this file and the next are judged one by one, though they look like the clients of one history: if they are, give each client a number of its own, name them client-1, client-2, … and give their directory with --join");
         }
         return found;
     }

@@ -56,7 +56,7 @@ public final class VerifyCommand extends OrdealCommand {
             paramLabel = "PATH",
             converter = RunPath.class,
             description = {
-                "A run with its verdict.json: its folder or its name.",
+                "A run with its verdict.json: its directory or its name.",
                 "Or a file with a history; then add --verdict, --model and the other options that ordeal check had."
             })
     private Path path;

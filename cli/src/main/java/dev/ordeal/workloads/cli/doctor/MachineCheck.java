@@ -119,17 +119,17 @@ public final class MachineCheck {
         }
         if (!Files.isWritable(folder)) {
             String state = folder + " cannot be written";
-            String remedy = "make it writable, or name another folder with --results";
+            String remedy = "make it writable, or name another directory with --results";
             found.add(new Requirement("disk", false, state, remedy, "every run", true));
             return;
         }
         try {
             long free = Files.getFileStore(folder).getUsableSpace();
-            String remedy = "free some space, or name a folder on another disk with --results";
+            String remedy = "free some space, or name a directory on another disk with --results";
             String state = gigabytes(free) + " free in " + folder;
             check("disk", free >= GIGABYTE, state, remedy, "long runs");
         } catch (IOException e) {
-            String remedy = "name another folder with --results";
+            String remedy = "name another directory with --results";
             check("disk", false, "cannot be examined: " + e, remedy, "runs");
         }
     }
@@ -167,7 +167,7 @@ public final class MachineCheck {
     private void virtualTime() {
         Optional<String> why = LinuxCluster.whyNot();
         String[] parts = why.orElse("programs run on simulated machines").split(": ", 2);
-        String remedy = parts.length < 2 ? "use --cluster jvm for Java, or process" : parts[1];
+        String remedy = parts.length < 2 ? "use --cluster one-jvm for Java, or process" : parts[1];
         check("virtual time", why.isEmpty(), parts[0], remedy, "--cluster virtual");
     }
 

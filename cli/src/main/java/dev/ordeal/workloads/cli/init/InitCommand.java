@@ -31,8 +31,8 @@ public final class InitCommand extends OrdealCommand {
 
     @Parameters(
             arity = "0..1",
-            paramLabel = "FOLDER",
-            description = "The folder for the files. Default: the current folder.")
+            paramLabel = "DIR",
+            description = "The directory for the files. Default: the current directory.")
     private Path folder = Path.of(".");
 
     @Option(
@@ -65,7 +65,8 @@ public final class InitCommand extends OrdealCommand {
             String source = (isJava ? "java/" : "python/") + file(server);
             files.put(folder.resolve(file(server)), resource(source));
         }
-        String exists = "%s exists, and init overwrites no file: remove it, or name another folder";
+        String exists =
+                "%s exists, and init overwrites no file: remove it, or name another directory";
         files.keySet().forEach(file -> WrongArgument.when(Files.exists(file), exists, file));
         Files.createDirectories(folder);
         for (Map.Entry<Path, String> file : files.entrySet()) {

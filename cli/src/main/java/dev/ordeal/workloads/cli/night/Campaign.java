@@ -113,7 +113,7 @@ record Campaign(
     private void requirePlans() {
         for (String subject : subjects) {
             List<Path> plans = Plans.in(Path.of(subject));
-            String problem = "the folder %s has no plan, which is a file that ends in .json";
+            String problem = "the directory %s has no plan, which is a file that ends in .json";
             WrongArgument.when(plans.isEmpty(), problem, subject);
             plans.forEach(plan -> Plans.read(plan).on(ClusterKind.SIM));
         }

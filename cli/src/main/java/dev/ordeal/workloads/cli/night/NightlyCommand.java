@@ -43,8 +43,8 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "nightly",
         description = {
-            "Carries out the campaigns of a suite, and compares the violations with those of earlier nights.",
-            "An interrupted night goes on with the same command. docs/nightly.md explains the file."
+            "Runs the campaigns of a suite, and compares the violations with those of earlier nightly runs.",
+            "An interrupted nightly run goes on with the same command. docs/nightly.md explains the file."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -83,7 +83,7 @@ public final class NightlyCommand extends OrdealCommand {
             names = "--revision",
             paramLabel = "NAME",
             description =
-                    "The revision of the tested system. Default: the Git commit of the current folder.")
+                    "The revision of the tested system. Default: the Git commit of the current directory.")
     private @Nullable String revision;
 
     @Option(
@@ -91,7 +91,7 @@ public final class NightlyCommand extends OrdealCommand {
             paramLabel = "DATE",
             converter = Dates.class,
             description =
-                    "The date of the night, which determines the fresh seeds. Default: today.")
+                    "The date of the nightly run, which determines the fresh seeds. Default: today.")
     private @Nullable LocalDate date;
 
     static final class Dates implements ITypeConverter<LocalDate> {
@@ -127,7 +127,7 @@ public final class NightlyCommand extends OrdealCommand {
         try (FileChannel channel = FileChannel.open(nights.resolve("lock"), CREATE, WRITE);
                 FileLock lock = channel.tryLock()) {
             WrongArgument.when(
-                    lock == null, "another night is running with the results folder %s", folder);
+                    lock == null, "another nightly run is using the results directory %s", folder);
             Rejudging judged = rejudge ? judgeAgain() : Rejudging.NOTHING;
             if (judged.left() > 0) {
                 return judged.exitCode().number();

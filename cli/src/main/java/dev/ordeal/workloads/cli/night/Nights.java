@@ -215,7 +215,9 @@ record Nights(Path results) {
             String now = String.format(Locale.ROOT, "%s: %,d %s; ", campaign.name(), seen, what);
             String before =
                     String.format(
-                            Locale.ROOT, "earlier nights had about %,.0f in the same ", expected);
+                            Locale.ROOT,
+                            "earlier nightly runs had about %,.0f in the same ",
+                            expected);
             warnings.add(now + before + same);
         }
     }

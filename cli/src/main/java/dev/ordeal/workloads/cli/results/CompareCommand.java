@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.results;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.report.RunSummary;
 import dev.ordeal.results.report.RunSummary.Measured;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
@@ -29,7 +30,7 @@ final class CompareCommand extends OrdealCommand {
             index = "0",
             paramLabel = "A",
             converter = RunPath.class,
-            description = "A run: its folder, its name, or a unique part of the name.")
+            description = "A run: its directory, its name, or a unique part of the name.")
     private Path first;
 
     @Parameters(
@@ -58,7 +59,11 @@ final class CompareCommand extends OrdealCommand {
     private static void settings(Table table, RunSummary a, RunSummary b) {
         setting(table, "system", a.system(), b.system());
         setting(table, "workload", a.workload(), b.workload());
-        setting(table, "cluster", a.cluster(), b.cluster());
+        setting(
+                table,
+                "cluster",
+                RunFacts.clusterWord(a.cluster()),
+                RunFacts.clusterWord(b.cluster()));
         setting(table, "nodes", a.nodes(), b.nodes());
         setting(table, "faults", String.join(" ", a.faults()), String.join(" ", b.faults()));
         setting(table, "seed", a.seed(), b.seed());

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.results;
 
+import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.report.RunSummary;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.results.site.Run;
@@ -22,7 +23,7 @@ final class ListCommand extends OrdealCommand {
             paramLabel = "WORD",
             arity = "0..*",
             description =
-                    "Only runs with all of these words in their folder, system, workload, faults, cluster, verdict or result.")
+                    "Only runs with all of these words in their directory, system, workload, faults, cluster, verdict or result.")
     private List<String> words = List.of();
 
     @Option(
@@ -59,7 +60,7 @@ final class ListCommand extends OrdealCommand {
             of.system(),
             of.workload(),
             faults,
-            of.cluster(),
+            RunFacts.clusterWord(of.cluster()),
             of.verdict(),
             of.sentence()
         };

@@ -4,7 +4,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "results",
-        description = "Lists, compares and deletes the runs in a results folder.",
+        description = "Lists, compares and deletes the runs in a results directory.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {ListCommand.class, CompareCommand.class, PruneCommand.class},

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "serve",
         description = {
-            "Shows the results folder on http://127.0.0.1, for example through an SSH tunnel. Only this machine can connect, and only read.",
+            "Shows the results directory on http://127.0.0.1, for example through an SSH tunnel. Only this machine can connect, and only read.",
             "On your own machine you can open results/index.html without it."
         })
 public final class ServeCommand extends OrdealCommand {

@@ -48,7 +48,7 @@ public final class TimingCommand extends OrdealCommand {
             paramLabel = "RUN",
             arity = "1..*",
             converter = RunPath.class,
-            description = "Runs: their folders, such as results/latest, or names.")
+            description = "Runs: their directories, such as results/latest, or names.")
     private List<Path> runs;
 
     @Option(

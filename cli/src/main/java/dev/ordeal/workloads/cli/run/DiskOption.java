@@ -16,7 +16,7 @@ final class DiskOption {
             description = {
                 "The disks of --cluster virtual under the faults power and disk. Default: the seed draws one, and a plan keeps its own.",
                 "strict: they leave what ext4, XFS or btrfs can leave.",
-                "lenient: any sync makes all earlier names safe, and a write fails whole."
+                "lenient: any fsync makes all earlier directory changes durable, and no write is short."
             })
     private @Nullable String name;
 

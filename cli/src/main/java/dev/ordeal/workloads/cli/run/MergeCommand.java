@@ -37,7 +37,7 @@ public final class MergeCommand extends OrdealCommand {
             paramLabel = "PATH",
             arity = "0..*",
             description =
-                    "Results of shards, or folders that contain them at any depth. Default: the folder shards in --results.")
+                    "Results of shards, or directories that contain them at any depth. Default: the directory shards in --results.")
     private List<Path> paths = List.of();
 
     @Mixin private ResultsOption results;

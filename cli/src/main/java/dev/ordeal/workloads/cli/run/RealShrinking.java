@@ -24,7 +24,7 @@ record RealShrinking(Scenario given, Path results, Shrinker.Bounds bounds, Print
     int carryOut(@Nullable Violation violation) {
         out.printf(
                 "a run on a %s cluster repeats only by chance, so each smaller one is tried several times, for at most %s in all%n",
-                given.spec().cluster(), length(bounds.time().toNanos()));
+                given.spec().cluster().word(), length(bounds.time().toNanos()));
         String what = " the search: the smallest run so far follows";
         try (RealTries tries = new RealTries(results, violation, bounds.time(), this::print)) {
             ChanceShrinker.Result result;

@@ -54,13 +54,13 @@ final class RecordOptions {
             paramLabel = "DURATION",
             defaultValue = "60s",
             description =
-                    "How long the nodes may take to start and to answer. Default: ${DEFAULT-VALUE}, and up to ten times as long while they write to their folders.")
+                    "How long the nodes may take to start and to answer. Default: ${DEFAULT-VALUE}, and up to ten times as long while they write to their directories.")
     private Duration startTimeout;
 
     @Option(
             names = "--private",
             description =
-                    "Let only this user read the folder for the records, those of earlier runs too.")
+                    "Let only this user read the directory for the records, those of earlier runs too.")
     private boolean isPrivate;
 
     @Option(

@@ -63,7 +63,8 @@ public final class ReplayCommand extends OrdealCommand {
     @Parameters(
             paramLabel = "PLAN|RUN",
             converter = RunPath.class,
-            description = "A plan.json, or a run: its folder, such as results/latest, or its name.")
+            description =
+                    "A plan.json, or a run: its directory, such as results/latest, or its name.")
     private Path plan;
 
     @Option(
@@ -197,7 +198,7 @@ public final class ReplayCommand extends OrdealCommand {
         return disturbances.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "not repeated: simulated conditions (%s). The %s cluster has its own network and disks; from the plan it takes leases, the snapshot interval, the size and number of messages, and the election time-out unless that is shorter than the default"
-                                .formatted(String.join(", ", disturbances), kind));
+                        "not repeated: simulated conditions (%s). The %s cluster has its own network and disks; from the plan it takes leases, the snapshot interval, the size and number of messages, and the election timeout unless that is shorter than the default"
+                                .formatted(String.join(", ", disturbances), kind.word()));
     }
 }

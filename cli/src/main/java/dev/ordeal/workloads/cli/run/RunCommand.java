@@ -137,18 +137,18 @@ public final class RunCommand extends OrdealCommand {
             description = {
                 "The faults, separated by commas. A kind means all its variants that the cluster can inject, kill:leader only this one. Default: none.",
                 "partition: one, leader, halves, majority-ring, one-way",
-                "kill: one, leader, minority, all",
+                "kill: one, leader, minority, all (a crash of the process)",
                 "pause: one, leader",
                 "gc-pause: one, leader",
                 "rolling-laggard: leader, caught-up",
                 "membership: remove-one, remove-leader, transfer, several",
                 "replacement (only with --cluster sim)",
                 "election-storm",
-                "network: slow, slow-link (both not in Docker), flapping, duplicate (requests of clients), lossy, reorder, throttled (the last three need --cluster netns), reset (needs --cluster virtual or jvm)",
+                "network: slow, slow-link (both not in Docker), flapping, duplicate (requests of clients), lossy, reorder, throttled (the last three need --cluster netns), reset (needs --cluster virtual or one-jvm)",
                 "disk: flip, full, fail, slow (on real nodes, all but the first need root)",
-                "power: one, leader, minority, all (on real nodes, it needs root)",
+                "power: one, leader, minority, all (a power failure, which loses writes without fsync; on real nodes, it needs root)",
                 "clock: fast, slow, jump, freeze, or only for the leader: leader-fast, … (processes need libfaketime)",
-                "A simulated cluster has all of these but throttled, reset and disk:fail."
+                "The cluster sim has all of these but throttled, reset and disk:fail."
             })
     private String faults = "none";
 
@@ -233,12 +233,11 @@ public final class RunCommand extends OrdealCommand {
                 "process: as local processes.",
                 "netns: as local processes, each in its own network namespace (Linux).",
                 "docker: in containers.",
-                "auto: in one of these, the one that can inject the most of these faults on this machine.",
-                "sim: simulated, in virtual time. The same seed gives the same run, byte for byte.",
-                "virtual: any programs as they are, each on a simulated machine, in virtual time; as repeatable (Linux).",
-                "one-jvm: as Java programs, all in one JVM and in virtual time; as repeatable. Faster, but it only imitates processes.",
-                "jvms: as virtual, but all nodes listen at 127.0.0.1, as in one-jvm.",
-                "jvm: jvms where this machine allows it, and otherwise one-jvm."
+                "attach: they run already; the default for an ordeal.yaml with attach.",
+                "sim: a deterministic simulation of a system that is written for it, as ordeal-raft is. A seed repeats the run byte for byte.",
+                "virtual: a deterministic simulation of unmodified programs, in virtual time (Linux).",
+                "one-jvm: the same for Java programs, all in one JVM. It is faster, but only imitates processes.",
+                "With auto, Ordeal chooses that of the first three which can inject the most of these faults here."
             })
     private String cluster = RunDefaults.CLUSTER.toString();
 

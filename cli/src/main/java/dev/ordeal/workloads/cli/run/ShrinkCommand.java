@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
         name = "shrink",
         description = {
             "Reduces a violated run to a small one with the same kind of violation: in simulation, it leaves out faults, operations, nodes and disturbances, down to single messages.",
-            "A run of --cluster virtual or jvm stays there. Each try takes some seconds, so give it minutes.",
+            "A run of --cluster virtual or one-jvm stays there. Each try takes some seconds, so give it minutes.",
             "A run on real nodes repeats only by chance: it is tried again and again with less time and fewer strikes, keys and clients. The last line says how often the small run showed the violation.",
             "It prints step by step what happens in the smallest run, and records that run with its plan."
         },
@@ -71,7 +71,8 @@ public final class ShrinkCommand extends OrdealCommand {
             arity = "0..1",
             paramLabel = "PLAN|RUN",
             converter = RunPath.class,
-            description = "A plan.json, or a run: its folder, such as results/latest, or its name.")
+            description =
+                    "A plan.json, or a run: its directory, such as results/latest, or its name.")
     private @Nullable Path plan;
 
     @Option(

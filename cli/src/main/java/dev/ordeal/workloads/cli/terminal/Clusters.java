@@ -17,16 +17,15 @@ public final class Clusters extends Choices {
     }
 
     private static Stream<String> names(ClusterKind... kinds) {
-        return Stream.of(kinds)
-                .flatMap(kind ->
-                        kind == ClusterKind.JVM
-                                ? Stream.of(kind.toString(), ONE_JVM)
-                                : Stream.of(kind.toString()));
+        return Stream.of(kinds).filter(kind -> kind != ClusterKind.JVMS).map(ClusterKind::word);
     }
 
     /// The kind that a word means on this machine. For `jvm`, nodes are real processes where they can be: one JVM only imitates them.
     public static ClusterKind kind(String typed, ClusterKind... possible) {
-        new Choices(() -> names(possible).toList()).require("cluster", typed);
+        // The stored names, jvm and jvms, work too, but are not offered.
+        if (Stream.of(possible).noneMatch(kind -> kind.toString().equals(typed))) {
+            new Choices(() -> names(possible).toList()).require("cluster", typed);
+        }
         if (typed.equals(ONE_JVM)) {
             return ClusterKind.JVM;
         }

@@ -32,7 +32,7 @@ public final class PluginsOption {
             names = "--plugins",
             paramLabel = "PATH",
             description =
-                    "Load your own systems, workloads, faults, checks, models, formats or report sections from a jar, a folder of jars or a folder of classes. Separate several paths by colons.")
+                    "Load your own systems, workloads, faults, checks, models, formats or report sections from a jar, a directory of jars or a directory of classes. Separate several paths by colons.")
     void load(@Nullable String paths) throws IOException {
         if (paths == null) {
             return;
@@ -42,7 +42,7 @@ public final class PluginsOption {
             Path path = Path.of(place);
             require(
                     Files.exists(path),
-                    "there is no " + path + " for --plugins: name a jar, or a folder of jars");
+                    "there is no " + path + " for --plugins: name a jar, or a directory of jars");
             places.add(path.toUri().toURL());
             for (Path jar : jarsIn(path)) {
                 places.add(jar.toUri().toURL());

@@ -164,7 +164,7 @@ final class CheckCommandTest {
         for (String place : List.of("@a", "@b")) {
             assertThat(check(place, "--model", "register")).isEqualTo(1);
             assertThat(out.toString()).endsWith("1 valid, 1 violated, 0 undecided\n");
-            assertThat(err.toString()).contains("recognized: more (a link to a folder)\n");
+            assertThat(err.toString()).contains("recognized: more (a link to a directory)\n");
         }
         Files.createSymbolicLink(folder.resolve("elsewhere/lost"), folder.resolve("nowhere"));
         Files.delete(folder.resolve("elsewhere/stale.txt"));
@@ -209,8 +209,8 @@ final class CheckCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "missing            | there is no such file or folder",
-                "nothing/           | holds neither a run (a folder with spec.json) nor a history",
+                "missing            | there is no such file or directory",
+                "nothing/           | holds neither a run (a directory with spec.json) nor a history",
                 "empty              | has no operations: there is nothing to judge",
                 "binary             | is binary and no history: unpack it if it is compressed",
                 "prose              | line 1: looks like no known format: name it with --format",
@@ -369,7 +369,7 @@ final class CheckCommandTest {
                                 "--html",
                                 "@page.html"))
                 .isEqualTo(254);
-        assertThat(err.toString()).contains("must be a folder because there are several inputs");
+        assertThat(err.toString()).contains("must be a directory because there are several inputs");
     }
 
     @Test

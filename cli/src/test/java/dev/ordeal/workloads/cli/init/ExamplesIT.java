@@ -76,7 +76,7 @@ final class ExamplesIT {
     /// Starts the servers of the example without their bug.
     private static void mend(Path yaml) throws IOException {
         Files.writeString(
-                yaml, Files.readString(yaml).replace("\"{data}\"]", "\"{data}\", --mended]"));
+                yaml, Files.readString(yaml).replace("\"{data}\"]", "\"{data}\", --fixed]"));
     }
 
     private int run(Path yaml, String... flags) {

@@ -55,7 +55,7 @@ final class InitCommandTest {
         assertThat(init(folder.toString())).isEqualTo(254);
         assertThat(err.toString())
                 .isEqualTo(
-                        "ordeal: %s exists, and init overwrites no file: remove it, or name another folder (see 'ordeal init --help')\n"
+                        "ordeal: %s exists, and init overwrites no file: remove it, or name another directory (see 'ordeal init --help')\n"
                                 .formatted(mine));
         assertThat(mine).hasContent("mine");
         assertThat(folder.resolve("ordeal.yaml")).doesNotExist();

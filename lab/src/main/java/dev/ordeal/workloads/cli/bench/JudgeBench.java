@@ -73,7 +73,8 @@ final class JudgeBench implements Callable<Integer> {
         }
         if (histories != null && !Files.isReadable(histories.resolve("verdicts.csv"))) {
             throw new ParameterException(
-                    command.commandLine(), "--histories needs a folder with a file verdicts.csv");
+                    command.commandLine(),
+                    "--histories needs a directory with a file verdicts.csv");
         }
         PrintWriter out = command.commandLine().getOut();
         Path folder = scratch != null ? scratch : Files.createTempDirectory("ordeal-bench");

@@ -111,7 +111,7 @@ final class NodeBench implements Callable<Integer> {
             names = "--results",
             paramLabel = "DIR",
             defaultValue = "results",
-            description = "A folder on the disk that the nodes use. Default: ${DEFAULT-VALUE}.")
+            description = "A directory on the disk that the nodes use. Default: ${DEFAULT-VALUE}.")
     private Path results;
 
     /// One line of the table.

@@ -47,7 +47,7 @@ final class RestartBench implements Callable<Integer> {
             names = "--results",
             paramLabel = "DIR",
             defaultValue = "results",
-            description = "A folder on the disk that the node uses. Default: ${DEFAULT-VALUE}.")
+            description = "A directory on the disk that the node uses. Default: ${DEFAULT-VALUE}.")
     private Path results;
 
     @Override

@@ -28,7 +28,7 @@ final class UndecidedBench implements Callable<Integer> {
     @Parameters(
             paramLabel = "PATH",
             arity = "0..*",
-            description = "Judge these files, or the .jsonl files of a folder, instead.")
+            description = "Judge these files, or the .jsonl files of a directory, instead.")
     private List<Path> paths = List.of();
 
     @Option(

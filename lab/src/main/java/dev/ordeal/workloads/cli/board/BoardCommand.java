@@ -102,14 +102,14 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
             paramLabel = "DIR",
             defaultValue = "results",
             description =
-                    "The folder for the records of runs with a violation. Default: ${DEFAULT-VALUE}.")
+                    "The directory for the records of runs with a violation. Default: ${DEFAULT-VALUE}.")
     private Path results;
 
     @Option(
             names = "--page",
             paramLabel = "FILE",
             description =
-                    "The file for the page. The JSON is saved beside it. Default: real-bugs.md in the folder --results.")
+                    "The file for the page. The JSON is saved beside it. Default: real-bugs.md in the directory --results.")
     private Path page;
 
     @Override

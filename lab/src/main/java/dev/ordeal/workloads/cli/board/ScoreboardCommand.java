@@ -115,7 +115,7 @@ public final class ScoreboardCommand implements Callable<Integer>, BugSearch.Com
             paramLabel = "DIR",
             defaultValue = "results",
             description =
-                    "The folder for the JSON, in scoreboards/, and for records. Default: ${DEFAULT-VALUE}.")
+                    "The directory for the JSON, in scoreboards/, and for records. Default: ${DEFAULT-VALUE}.")
     private Path results;
 
     @Override

@@ -257,7 +257,7 @@ final class JvmRunIT {
             assertThat(written).hasContent("mine");
             assertThat(deleted).hasContent("mine");
             assertThat(out.toString() + err)
-                    .contains("programs wrote or deleted files outside of their folders: ")
+                    .contains("programs wrote or deleted files outside of their directories: ")
                     .contains(written.toString(), deleted.toString());
         } finally {
             Files.deleteIfExists(written);

@@ -49,7 +49,7 @@ final class ReplayCommandTest {
                         ReplayCommand.notRepeated(
                                 "ordeal-raft", with(7_000_000, packed), ClusterKind.DOCKER))
                 .hasValue(
-                        "not repeated: simulated conditions (syncNanos 7000000). The docker cluster has its own network and disks; from the plan it takes leases, the snapshot interval, the size and number of messages, and the election time-out unless that is shorter than the default");
+                        "not repeated: simulated conditions (syncNanos 7000000). The docker cluster has its own network and disks; from the plan it takes leases, the snapshot interval, the size and number of messages, and the election timeout unless that is shorter than the default");
         Settings hasty = packed.withElectionTicks(8, 10);
         assertThat(
                         ReplayCommand.notRepeated(

@@ -69,13 +69,13 @@ public final class BisectCommand extends OrdealCommand {
             names = "--program",
             paramLabel = "PATH",
             description =
-                    "The program that tests a revision, called in the folder of its files. Default: ${DEFAULT-VALUE}.")
+                    "The program that tests a revision, called in the directory of its files. Default: ${DEFAULT-VALUE}.")
     private String program = "./ordeal";
 
     @Option(
             names = "--repository",
             paramLabel = "DIR",
-            description = "A folder of the Git repository. Default: the current folder.")
+            description = "A directory of the Git repository. Default: the current directory.")
     private Path repository = Path.of(".");
 
     @Mixin private ResultsOption results;

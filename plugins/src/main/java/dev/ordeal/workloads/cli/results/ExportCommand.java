@@ -38,7 +38,7 @@ public final class ExportCommand extends OrdealCommand {
     @Parameters(
             paramLabel = "RUN",
             converter = RunPath.class,
-            description = "A run: its folder, such as results/latest, or its name.")
+            description = "A run: its directory, such as results/latest, or its name.")
     private Path run;
 
     @Option(

@@ -101,7 +101,7 @@ public final class CompleteEtcd extends Etcd implements Leadership, ContainerIma
             }
             return folder;
         } catch (IOException e) {
-            throw new UncheckedIOException("the folder of etcd's image cannot be made", e);
+            throw new UncheckedIOException("the directory of etcd's image cannot be made", e);
         }
     }
 }

@@ -215,7 +215,7 @@ public abstract class Program extends Node {
             log(
                     "the program wants to write "
                             + path
-                            + ", which it cannot: it has its folder, and /tmp for itself");
+                            + ", which it cannot: it has its directory, and /tmp for itself");
         } else if (!path.contains(
                 "/__pycache__")) { // Python tries it for each module, and does without.
             log(

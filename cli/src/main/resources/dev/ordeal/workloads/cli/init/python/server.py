@@ -1,6 +1,6 @@
 """A replicated register with a bug. Node n1 is the primary: it orders all changes and copies them to the other nodes. It
 acknowledges a change when a majority has it. The other nodes forward requests to n1. The bug: a node that has not heard
-from n1 for half a second answers reads itself, and these reads may be stale. The flag --mended turns the bug off."""
+from n1 for half a second answers reads itself, and these reads may be stale. The flag --fixed turns the bug off."""
 import argparse, json, os, sys, threading, time, urllib.error, urllib.request
 from http.client import HTTPException
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -8,7 +8,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 flags = argparse.ArgumentParser()
 for flag in ("--id", "--client", "--peer", "--others", "--data"):
     flags.add_argument(flag, required=True)
-flags.add_argument("--mended", action="store_true")
+flags.add_argument("--fixed", "--mended", action="store_true")
 flags = flags.parse_args()
 others = dict(other.split("=") for other in flags.others.split(",") if other)
 primary = flags.id == "n1"
@@ -78,7 +78,7 @@ def answer(request):
                 append(new)
             return {"has": len(changes)}
     alone = time.monotonic() - heard > 0.5
-    if not primary and (f != "read" or flags.mended or not alone):
+    if not primary and (f != "read" or flags.fixed or not alone):
         return ask(others["n1"], request, 1)
     with lock:
         seen = read(key)
