@@ -22,6 +22,11 @@ public final class Registers {
     public static final int NEXT_INSTRUCTION = Architecture.pick(128, 256);
     public static final int STACK_POINTER = Architecture.pick(152, 248);
 
+    private static final int PSTATE = 264;
+
+    /// A bit of `pstate` on arm64 that is set from the first single step on. It is no part of the program's state.
+    private static final long DBG_SPSR_SS = 1L << 21;
+
     private static final Scratch VALUES =
             new Scratch(UserRegsStruct.SIZE + Architecture.pick(512, 528));
     private static final Scratch IOVEC = new Scratch(2 * Long.BYTES);
@@ -49,6 +54,9 @@ public final class Registers {
     public static byte[] all(int thread) {
         transfer(PTRACE_GETREGSET, thread, NT_PRSTATUS, 0, UserRegsStruct.SIZE);
         transfer(PTRACE_GETREGSET, thread, NT_PRFPREG, UserRegsStruct.SIZE, VALUES.size());
+        if (Architecture.CURRENT == Architecture.ARM64) {
+            VALUES.putLong(PSTATE, VALUES.getLong(PSTATE) & ~DBG_SPSR_SS);
+        }
         return VALUES.bytes(VALUES.size());
     }
 
