@@ -176,6 +176,14 @@ final class MachineIT {
 
     /// A JVM reads them when it starts, and containers that come and go change the real ones.
     @Test
+    void eachWritableMappingHasADirtyPage() throws IOException, InterruptedException {
+        String script =
+                "grep -A2 $(grep stack /proc/$$/maps | cut -d' ' -f1) /proc/$$/smaps | tail -n 1";
+
+        assertThat(run(script, 1)).containsExactly("Shared_Dirty: 4 kB");
+    }
+
+    @Test
     void itsMountsAndCountersAreNotThoseOfTheRealMachine()
             throws IOException, InterruptedException {
         String script =

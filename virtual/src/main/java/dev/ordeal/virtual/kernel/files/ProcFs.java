@@ -173,7 +173,8 @@ public final class ProcFs {
             case "mounts" -> MOUNTS;
             case "mountinfo" -> MOUNT_INFO;
             case "cgroup" -> "0::/\n";
-            case "smaps", "smaps_rollup", "sched" -> "";
+            case "smaps" -> smaps(Linux.text(real.replaceFirst("smaps$", "maps")));
+            case "smaps_rollup", "sched" -> "";
             case "schedstat" -> "0 0 0\n";
             case "io" -> Linux.text(real).replaceAll("\\d+", "0");
             case "stat" -> stat(Linux.text(real));
@@ -188,6 +189,23 @@ public final class ProcFs {
                             status(Linux.text(real)));
             default -> null;
         };
+    }
+
+    /// Each writable mapping seems to have one page, which is dirty and shared. Redis on arm64 looks for such a page to test the kernel,
+    /// and does not start without it.
+    private static String smaps(String maps) {
+        StringBuilder text = new StringBuilder();
+        for (String line : maps.lines().toList()) {
+            String[] fields = line.split(" ", 3);
+            if (fields[1].contains("w")) {
+                text.append(
+                        fields[0]
+                                + " "
+                                + fields[1]
+                                + " 00000000 00:00 0\nRss: 4 kB\nShared_Dirty: 4 kB\n");
+            }
+        }
+        return text.toString();
     }
 
     /// The second field is the program's name in brackets, which may have blanks.
