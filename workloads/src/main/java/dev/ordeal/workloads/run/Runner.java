@@ -309,14 +309,22 @@ public final class Runner {
     }
 
     /// Called when the planned time of the load is over. It ends the load unless faults are late: if a node needs seconds to
-    /// restart, later strikes may still be waiting. Then the load continues until each kind of fault was effective. Simulated
-    /// strikes are never late.
+    /// restart, later strikes may still be waiting.
     private void loadTimeOver() {
-        if (isSimulated() || !strikes.areLate()) {
+        if (!faultsAreLate()) {
             stopEarly(NemesisEvent.LoadEnded.ON_TIME);
         } else {
             extend(scheduler.nanos() + LATE_BOUND, 1);
         }
+    }
+
+    /// The load continues until each kind of fault was effective. In real time, where a slow machine delays strikes, it also continues
+    /// until most were made, for up to twice its planned time more. Simulated strikes are never late.
+    private boolean faultsAreLate() {
+        long planned = spec.time().toNanos();
+        boolean mayCatchUp =
+                !spec.cluster().isVirtual() && scheduler.nanos() - loadEndsNanos < 2 * planned;
+        return !isSimulated() && (strikes.areLate() || (mayCatchUp && strikes.areBehind(planned)));
     }
 
     /// Extends the load by its planned time, again and again until no fault is late or `untilNanos` is reached.
@@ -331,7 +339,7 @@ public final class Runner {
         arrive(more, scheduler.nanos(), 0);
         long bound = Math.min(spec.time().toNanos(), untilNanos - scheduler.nanos());
         var unused =
-                until(patience(bound), () -> loadOver.isDone() || !strikes.areLate())
+                until(patience(bound), () -> loadOver.isDone() || !faultsAreLate())
                         .thenAccept(caughtUp -> {
                             if (caughtUp || scheduler.nanos() >= untilNanos) {
                                 stopEarly(NemesisEvent.LoadEnded.LATE);

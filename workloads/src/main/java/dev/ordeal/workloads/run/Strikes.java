@@ -107,6 +107,15 @@ final class Strikes {
         return !late.isEmpty();
     }
 
+    /// Whether fewer than nine in ten strikes were made, while one that was planned within this time still waits for its turn. Never in
+    /// a plan of fewer than ten.
+    boolean areBehind(long loadNanos) {
+        return planned.size() >= 10
+                && 10 * made.size() < 9 * planned.size()
+                && planned.stream()
+                        .anyMatch(it -> it.atNanos() < loadNanos && !finished.contains(it.id()));
+    }
+
     /// Begins the strikes. Completes when the last one has been lifted, as planned or because the load is over.
     CompletableFuture<Void> run() {
         startedNanos = scheduler.nanos();

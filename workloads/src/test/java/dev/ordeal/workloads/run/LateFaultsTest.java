@@ -28,6 +28,7 @@ final class LateFaultsTest {
     private static final long SECOND = 1_000_000_000L;
 
     @TempDir Path folder;
+    private int made;
 
     static final RunSpec SPEC = killingOne(new PrimaryBackup().name(), ClusterKind.SIM);
 
@@ -40,7 +41,6 @@ final class LateFaultsTest {
     }
 
     private History run(ClusterKind kind, int... killedAtSeconds) {
-        Scenario scenario = Scenario.of(SPEC, Simulation.calm(SPEC));
         List<Strike> strikes =
                 IntStream.range(0, killedAtSeconds.length)
                         .mapToObj(i ->
@@ -51,6 +51,22 @@ final class LateFaultsTest {
                                         SPEC.faults().getFirst(),
                                         i))
                         .toList();
+        return run(kind, strikes);
+    }
+
+    /// Strikes within the planned time, but without a pause between them. Each restart delays all that follow.
+    private History runCrowded(ClusterKind kind, int count) {
+        long each = 3 * SECOND / count;
+        return run(
+                kind,
+                IntStream.range(0, count)
+                        .mapToObj(
+                                i -> new Strike(i + 1, i * each, each, SPEC.faults().getFirst(), i))
+                        .toList());
+    }
+
+    private History run(ClusterKind kind, List<Strike> strikes) {
+        Scenario scenario = Scenario.of(SPEC, Simulation.calm(SPEC));
         VirtualTime time = new VirtualTime();
         HistoryInMemory history = new HistoryInMemory();
         try (Cluster cluster = Simulation.cluster(scenario, folder, time)) {
@@ -59,6 +75,7 @@ final class LateFaultsTest {
             Runner runner = new Runner(spec, plan, cluster, history, 0);
             time.runUntil(runner.start());
             time.runUntil(runner.run());
+            made = runner.strikes().size();
         }
         return history.history();
     }
@@ -102,6 +119,24 @@ final class LateFaultsTest {
     void extensionOfTheLoadIsLimited() {
         NemesisEvent.LoadEnded load = load(run(ClusterKind.PROCESS, 1_000));
         assertThat(load.lastedNanos()).isBetween(63 * SECOND, 64 * SECOND);
+    }
+
+    @Test
+    void loadContinuesUntilNineInTenStrikesWereMade() {
+        assertThat(load(runCrowded(ClusterKind.PROCESS, 10)).sentence())
+                .contains("faults were late");
+        assertThat(made).isEqualTo(9);
+    }
+
+    @Test
+    void catchingUpAtMostTriplesTheLoad() {
+        assertThat(load(runCrowded(ClusterKind.PROCESS, 100)).lastedNanos())
+                .isBetween(9 * SECOND, 10 * SECOND);
+    }
+
+    @Test
+    void virtualTimeDoesNotCatchUp() {
+        assertThat(load(runCrowded(ClusterKind.VIRTUAL, 10)).lastedNanos()).isEqualTo(3 * SECOND);
     }
 
     @Test
