@@ -208,7 +208,8 @@ final class NodeLives {
                                         whyNot.get(),
                                         watch.of(node).lastWords()));
             }
-            LockSupport.parkNanos(10_000_000);
+            // Where a look is dear, many of them would delay the start.
+            LockSupport.parkNanos(host.watchInterval().toNanos() / 5);
         }
     }
 

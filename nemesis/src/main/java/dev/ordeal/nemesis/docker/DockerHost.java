@@ -53,7 +53,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -95,6 +97,8 @@ final class DockerHost extends PublishedHost<String> {
 
     /// The nodes' addresses on the network of peers.
     private final Map<NodeId, String> addresses = new ConcurrentSkipListMap<>();
+
+    private final Map<NodeId, PacketFilter> filters = new ConcurrentSkipListMap<>();
 
     private @Nullable DockerClient engine;
     private @Nullable Watchdog watchdog;
@@ -242,6 +246,7 @@ final class DockerHost extends PublishedHost<String> {
                 started.put(node, container);
             }
             seenThrough(here.docker.startContainerCmd(container)::exec);
+            filters.put(node, new PacketFilter(here.docker, container));
         } catch (NotModifiedException e) {
             LOG.warn("{} runs already", node);
         } catch (CancellationException e) {
@@ -470,35 +475,27 @@ final class DockerHost extends PublishedHost<String> {
         if (life(node) != Life.RUNNING) {
             return;
         }
-        StringBuilder rules = new StringBuilder();
+        SortedSet<String> sources = new TreeSet<>();
+        SortedSet<String> destinations = new TreeSet<>();
         for (Link link : cut) {
             // A node that does not run yet gets its routes when it starts.
             if (addresses.keySet().containsAll(List.of(link.from(), link.to()))) {
                 if (link.to().equals(node)) {
-                    rules.append("-A ORDEAL-IN -s " + addresses.get(link.from()) + " -j DROP\n");
+                    sources.add(addresses.get(link.from()));
                 }
                 if (link.from().equals(node)) {
-                    rules.append("-A ORDEAL-OUT -d " + addresses.get(link.to()) + " -j DROP\n");
+                    destinations.add(addresses.get(link.to()));
                 }
             }
         }
 
-        // All rules change at once. Separate chains leave the rules alone that the node itself
-        // adds.
-        String script =
-                """
-                iptables-restore -w --noflush <<'END' || exit 1
-                *filter
-                :ORDEAL-IN - [0:0]
-                :ORDEAL-OUT - [0:0]
-                %sCOMMIT
-                END
-                for jump in "INPUT -j ORDEAL-IN" "OUTPUT -j ORDEAL-OUT"; do
-                  iptables -w -C $jump 2>/dev/null || iptables -w -I $jump || exit 1
-                done
-                """
-                        .formatted(rules);
-        String said = execute(node, script);
+        PacketFilter filter = Objects.requireNonNull(filters.get(node));
+        // A container that ends takes its shell with it before the engine knows. A second attempt
+        // asks the engine.
+        String said =
+                filter.drop(sources, destinations).isEmpty()
+                        ? ""
+                        : filter.drop(sources, destinations);
         if (!said.isEmpty() && life(node) == Life.RUNNING) {
             throw new ClusterException(
                     "the links of " + node + " cannot be cut or opened: " + said);
