@@ -12,6 +12,7 @@ RUN if ! command -v iptables >/dev/null || ! ls /usr/lib/*/faketime/libfaketime.
 COPY runtime /opt/ordeal/runtime
 COPY lib /opt/ordeal/lib
 COPY start /opt/ordeal/start
+RUN sh /opt/ordeal/start --archive-classes /tmp/training || echo "nodes will start without an archive of classes"; rm -rf /tmp/training
 
 # The ports for peers, clients and operators. Whoever runs the container decides which of them to publish.
 EXPOSE 7000 8080 9090

@@ -1,7 +1,5 @@
 package dev.ordeal.systems.raft;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.systems.fetch.Commands;
 import dev.ordeal.systems.fetch.Fetched;
@@ -11,9 +9,7 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /// Makes what the build leaves in `node/target/image` from this program's jars and its Java, once, in the user's cache.
@@ -30,30 +26,18 @@ record ImageFromJars(List<File> jars) implements Fetched.Source {
                     "the image of ordeal-raft gets this machine's Java, which must be one for Linux: use --cluster process");
         }
         try {
-            ImageFromJars image = new ImageFromJars(classPath());
+            OwnJars own = OwnJars.find();
+            ImageFromJars image = new ImageFromJars(own.files());
             return new Fetched(
-                            Fetched.userCache(), "ordeal-raft", image.version(), "", List.of(image))
+                            Fetched.userCache(),
+                            "ordeal-raft",
+                            own.version(JAVA.toString()),
+                            "",
+                            List.of(image))
                     .folder();
         } catch (IOException e) {
             throw new ClusterException("the nodes' image cannot be built: " + e.getMessage(), e);
         }
-    }
-
-    /// The jars of the class path. A single one names the others, which lie in `lib` beside it.
-    private static List<File> classPath() {
-        String[] entries = System.getProperty("java.class.path").split(File.pathSeparator, -1);
-        List<File> jars = new ArrayList<>(Stream.of(entries).map(File::new).toList());
-        File[] named = new File(jars.getFirst().getParentFile(), "lib").listFiles();
-        if (jars.size() == 1 && named != null) {
-            jars.addAll(List.of(named));
-        }
-        return jars.stream().filter(File::isFile).sorted().toList();
-    }
-
-    private String version() {
-        StringBuilder text = new StringBuilder(JAVA + " " + Runtime.version());
-        jars.forEach(jar -> text.append(List.of(jar.getName(), jar.length(), jar.lastModified())));
-        return UUID.nameUUIDFromBytes(text.toString().getBytes(UTF_8)).toString();
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.ArchivedClasses;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.ClockReading;
 import dev.ordeal.nemesis.system.ContainerImage;
@@ -69,6 +70,7 @@ public record OrdealRaft(
         Path imageFolder)
         implements TestedSystem,
                 SelfContained,
+                ArchivedClasses,
                 Membership,
                 LinkEcho,
                 NodeEvidence,
@@ -282,13 +284,22 @@ public record OrdealRaft(
         return launch(placement).command();
     }
 
+    @Override
+    public List<String> archiveOptions() {
+        return new ClassArchive(java()).options();
+    }
+
     private List<String> program() {
+        return Stream.concat(java().stream(), Stream.of(MAIN)).toList();
+    }
+
+    private List<String> java() {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvm);
         command.add("-cp");
         command.add(absolute(System.getProperty("java.class.path")));
-        command.add(MAIN);
+
         return command;
     }
 

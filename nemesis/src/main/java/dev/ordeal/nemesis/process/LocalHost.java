@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.cluster.FakeTime;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.system.ArchivedClasses;
 import dev.ordeal.nemesis.system.Launch;
 import java.io.File;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /// Runs nodes as processes of this machine: first its program, and then the companions. A subclass decides where they run, and how they
 /// reach each other.
@@ -30,6 +32,7 @@ public abstract class LocalHost extends PublishedHost<List<LocalHost.Started>> {
     private static final Duration FAREWELL = Duration.ofSeconds(2);
 
     private boolean closed;
+    private @Nullable List<String> archiveOptions;
 
     /// A started process: a child of this one, which is the program or ends with it, and the program.
     public record Started(Process child, ProcessHandle program) {
@@ -56,12 +59,24 @@ public abstract class LocalHost extends PublishedHost<List<LocalHost.Started>> {
     protected final void start(NodeId node, Map<String, String> environment) {
         Launch launch = launch(node);
         List<Launch.Companion> programs = new ArrayList<>(launch.companions());
-        programs.addFirst(new Launch.Companion("node", launch.command()));
+        List<String> command = new ArrayList<>(launch.command());
+        command.addAll(1, archiveOptions());
+        programs.addFirst(new Launch.Companion("node", command));
         List<Started> all = new CopyOnWriteArrayList<>();
         for (Launch.Companion program : programs) {
             all.add(start(node, program, launch, environment));
             started.put(node, all);
         }
+    }
+
+    private synchronized List<String> archiveOptions() {
+        if (archiveOptions == null) {
+            archiveOptions =
+                    spec.system() instanceof ArchivedClasses system
+                            ? system.archiveOptions()
+                            : List.of();
+        }
+        return archiveOptions;
     }
 
     private Started start(

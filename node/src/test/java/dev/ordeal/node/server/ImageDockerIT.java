@@ -141,6 +141,14 @@ class ImageDockerIT {
     }
 
     @Test
+    void theNodeLoadsItsClassesFromTheArchive() throws Exception {
+        start("-e", "JAVA_TOOL_OPTIONS=-Xlog:class+load:file=/tmp/loaded");
+
+        assertThat(mustDocker("exec", NAME, "grep", "node.raft.Raft ", "/tmp/loaded"))
+                .contains("shared objects file");
+    }
+
+    @Test
     void theNodeIsNotRootAndEndsWellOnSigterm() throws Exception {
         start("--cap-add", "NET_ADMIN");
 

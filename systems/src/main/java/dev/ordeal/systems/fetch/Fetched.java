@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -140,6 +141,16 @@ public record Fetched(
                 throw new IOException(
                         "%s %s cannot be fetched: %s".formatted(system, version, e.getMessage()),
                         e);
+            }
+        }
+    }
+
+    /// Removes the system's versions that were made so long ago.
+    public void removeVersionsOlderThan(Duration age) throws IOException {
+        File[] versions = cache.resolve(system).toFile().listFiles();
+        for (File made : versions == null ? new File[0] : versions) {
+            if (System.currentTimeMillis() - made.lastModified() > age.toMillis()) {
+                delete(made.toPath());
             }
         }
     }
