@@ -88,6 +88,32 @@ public abstract class NodeLifeContract {
         }
     }
 
+    @Test
+    public void aDaemonIsTheNodeAfterItsStartHasSucceeded(@TempDir Path directory)
+            throws IOException {
+        Scripts daemons = new Scripts("setsid -f env -i sh -c \"$0\" \"$1\"");
+        try (LiveCluster nodes = started(new ClusterSpec(1, directory, daemons))) {
+            CompletableFuture<NodeFailed> failure = new CompletableFuture<>();
+            nodes.onNodeFailure(failure::complete);
+            Injection pause = new Injection.Paused(new TreeSet<>(List.of(new NodeId("n1"))));
+
+            kill(nodes, KILL_N1);
+            events.runUntil(nodes.heal(KILL_N1));
+            events.runUntil(nodes.strike(pause));
+            assertThat(events.runUntil(nodes.probe(pause, true)).evidence()).contains("is stopped");
+            events.runUntil(nodes.heal(pause));
+            events.runUntil(nodes.lookAtNodes());
+
+            assertThat(failure).isNotDone();
+            assertThat(directory.resolve("n1/locked"))
+                    .as("the daemon has outlived the kill")
+                    .doesNotExist();
+            Files.createFile(directory.resolve("n1/with-child"));
+            Files.createFile(directory.resolve("n1/end"));
+            assertThat(events.runUntil(failure).sentence()).startsWith("n1 ended by itself");
+        }
+    }
+
     private void kill(LiveCluster nodes, Injection kill) throws IOException {
         events.runUntil(nodes.strike(kill));
         for (NodeId node : kill.nodes()) {
@@ -102,15 +128,22 @@ public abstract class NodeLifeContract {
     }
 
     /// A node has a child that holds its lock. It serves when all nodes have started at least as often as itself.
-    private record Scripts() implements TestedSystem, ContainerImage {
+    ///
+    /// @param start runs the script `$0` with the directory `$1`
+    private record Scripts(String start) implements TestedSystem, ContainerImage {
         private static final String SCRIPT =
                 """
                 cd "$0"; exec 9> lock; flock -n 9 || touch locked
                 sleep 600 &
                 echo >> starts; touch up
                 until [ -e end ]; do sleep 0.1; done
+                if [ -e with-child ]; then kill $!; fi
                 rm end up; exit 1
                 """;
+
+        Scripts() {
+            this("exec sh -c \"$0\" \"$1\"");
+        }
 
         static long starts(Path node) {
             return node.resolve("starts").toFile().length();
@@ -128,7 +161,7 @@ public abstract class NodeLifeContract {
 
         @Override
         public Launch launch(Placement node) {
-            return Launch.of("sh", "-c", SCRIPT, node.directory().toString());
+            return Launch.of("sh", "-c", start, SCRIPT, node.directory().toString());
         }
 
         @Override

@@ -31,6 +31,7 @@ import dev.ordeal.nemesis.cluster.ExitWords;
 import dev.ordeal.nemesis.cluster.FakeTime;
 import dev.ordeal.nemesis.cluster.NodeDisks;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
+import dev.ordeal.nemesis.cluster.ProcessMark;
 import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.cluster.Watchdog;
 import dev.ordeal.nemesis.system.Address;
@@ -323,7 +324,8 @@ final class DockerHost extends PublishedHost<String> {
         return container;
     }
 
-    /// Starts the companions, then becomes the node's program. Logs are in the node's folder, because a container's own disappears.
+    /// Starts the companions, and the node's program. Ends with it, or with the daemon that it leaves.
+    /// Logs are in the node's folder, because a container's own disappears.
     private static String script(Launch launch) {
         StringBuilder script = new StringBuilder();
         for (Launch.Companion companion : launch.companions()) {
@@ -333,7 +335,16 @@ final class DockerHost extends PublishedHost<String> {
                             .collect(joining(" ")));
             script.append(" >> " + INSIDE.resolve(companion.name() + ".log") + " 2>&1 & ");
         }
-        return script + "exec \"$@\" >> " + INSIDE.resolve("node.log") + " 2>&1";
+        ProcessMark mark = ProcessMark.draw();
+        return script
+                + """
+                trap 'kill -TERM $! 2>/dev/null || kill -TERM -1; wait $!' TERM
+                (%s) >> %s 2>&1 &
+                wait $! || exit
+                lives() { grep -qs '%s' /proc/[0-9]*/limits; }
+                while lives || lives; do sleep 0.1; done
+                """
+                        .formatted(mark.script(), INSIDE.resolve("node.log"), mark.pattern());
     }
 
     private PortBinding published(NodeId node, Port port) {

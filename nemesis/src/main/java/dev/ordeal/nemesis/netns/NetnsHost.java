@@ -11,8 +11,10 @@ import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.LocalShell;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
+import dev.ordeal.nemesis.cluster.ProcessMark;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.process.LocalHost;
+import dev.ordeal.nemesis.process.LocalProgram;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
@@ -131,11 +133,12 @@ final class NetnsHost extends LocalHost {
 
     /// Starts a process in the network, where `nsenter` reports its id. Its files in memory disappear with the network.
     @Override
-    protected Started start(NodeId node, ProcessBuilder builder) throws IOException {
+    protected LocalProgram start(NodeId node, ProcessBuilder builder, ProcessMark mark)
+            throws IOException {
         List<String> there = network().on(node.name(), directory(node), builder.command());
         // All of it: the shells on the way would take a signal to this tool for one to the node.
         Process entered = builder.command(Command.detached(there)).start();
-        return new Started(entered, PrivateNetwork.program(entered));
+        return new LocalProgram(entered, PrivateNetwork.program(entered), mark);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.nemesis.cluster.FakeTime;
 import dev.ordeal.nemesis.cluster.ProcessIdentity;
+import dev.ordeal.nemesis.cluster.ProcessMark;
 import dev.ordeal.nemesis.cluster.UserFolder;
 import dev.ordeal.nemesis.cluster.Watchdog;
 import dev.ordeal.nemesis.jvm.ProgramWithStreams;
@@ -15,15 +16,18 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Starts processes that end with the tool, even if it is killed: a watchdog kills them, or else the next run. Thread-safe. A file lists
-/// them: first the tool, then its processes, each a [ProcessIdentity].
+/// them: first the tool, then its processes, each a [ProcessIdentity], and the [marks][ProcessMark] of their descendants.
 public final class ChildProcesses implements AutoCloseable {
     /// The folder with the files of all runs of this user.
     private static final Path FOLDER = UserFolder.cache().resolve("ordeal").resolve("processes");
@@ -33,6 +37,7 @@ public final class ChildProcesses implements AutoCloseable {
 
     private final @Nullable Watchdog watchdog;
     private final Set<Process> running = new LinkedHashSet<>();
+    private final Map<Process, ProcessMark> marks = new LinkedHashMap<>();
 
     private ChildProcesses(@Nullable Path file, @Nullable Watchdog watchdog) {
         this.file = file;
@@ -64,7 +69,7 @@ public final class ChildProcesses implements AutoCloseable {
                             .formatted(FOLDER, e),
                     e);
         }
-        write(file, Set.of());
+        write(file, Set.of(), List.of());
         return new ChildProcesses(file, Watchdog.start(ChildProcesses.class, file.toString()));
     }
 
@@ -76,15 +81,26 @@ public final class ChildProcesses implements AutoCloseable {
                         : builder.command(Command.detached(builder.command())).start();
         running.add(process);
         if (file != null) {
-            write(file, running);
+            write(file, running, marks.values());
         }
         return process;
     }
 
-    private static void write(Path file, Set<Process> running) {
+    /// The same for a command with this mark. All its descendants end with a killed tool, too.
+    synchronized Process start(ProcessBuilder builder, ProcessMark mark) throws IOException {
+        Process process = start(builder);
+        marks.put(process, mark);
+        if (file != null) {
+            write(file, running, marks.values());
+        }
+        return process;
+    }
+
+    private static void write(Path file, Set<Process> running, Collection<ProcessMark> marks) {
         List<String> lines = new ArrayList<>();
         lines.add(ProcessIdentity.of(ProcessHandle.current()).toString());
         running.forEach(process -> lines.add(ProcessIdentity.of(process.toHandle()).toString()));
+        marks.forEach(mark -> lines.add(mark.toString()));
         Path next = file.resolveSibling(file.getFileName() + ".next");
         try {
             Files.write(next, lines);
@@ -108,8 +124,9 @@ public final class ChildProcesses implements AutoCloseable {
     }
 
     synchronized void ended(Process process) {
+        marks.remove(process);
         if (running.remove(process) && file != null && Files.exists(file)) {
-            write(file, running);
+            write(file, running, marks.values());
         }
     }
 
@@ -162,6 +179,8 @@ public final class ChildProcesses implements AutoCloseable {
     private static int killRemaining(Path file) throws IOException {
         int killed = 0;
         for (String line : lines(file).stream().skip(1).toList()) {
+            ProcessMark.parse(line)
+                    .ifPresent(mark -> mark.processes().forEach(ProcessHandle::destroyForcibly));
             Optional<ProcessHandle> left = running(line);
             if (left.isPresent() && left.get().destroyForcibly()) {
                 left.get().onExit().join();

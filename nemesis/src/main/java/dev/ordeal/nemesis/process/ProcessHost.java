@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.FakeTime;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
+import dev.ordeal.nemesis.cluster.ProcessMark;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Placement;
@@ -167,17 +168,18 @@ final class ProcessHost extends LocalHost {
     }
 
     @Override
-    protected Started start(NodeId node, ProcessBuilder builder) throws IOException {
+    protected LocalProgram start(NodeId node, ProcessBuilder builder, ProcessMark mark)
+            throws IOException {
         Process process =
-                Objects.requireNonNull(children, "the cluster is not open").start(builder);
-        return new Started(process, process.toHandle());
+                Objects.requireNonNull(children, "the cluster is not open").start(builder, mark);
+        return new LocalProgram(process, process.toHandle(), mark);
     }
 
     @Override
-    protected void ended(Started process) {
-        FakeTime.forget(process.child().pid());
+    protected void ended(LocalProgram process) {
+        FakeTime.forget(process.child.pid());
         if (children != null) {
-            children.ended(process.child());
+            children.ended(process.child);
         }
     }
 
