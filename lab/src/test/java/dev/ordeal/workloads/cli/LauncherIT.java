@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.nemesis.cluster.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,16 +15,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the script `ordeal`, which builds before the first command.
+/// Tests the script `ordeal`, which builds before the first command, and that of the zip.
 @Tag("landing")
 final class LauncherIT {
+    private static final Path BIN = Path.of("dist/src/main/dist/bin");
+
     @TempDir Path folder;
 
     /// Another program takes the place of Maven: it only says that it runs.
     @Test
     void signalDuringTheBuildEndsMavenToo() throws Exception {
-        Path home = Files.createDirectories(folder.resolve("home"));
-        Files.copy(Path.of("..", "ordeal"), home.resolve("ordeal"));
+        Path home = checkout();
         Path maven = Files.createDirectories(folder.resolve("bin")).resolve("mvn");
         Files.writeString(maven, "#!/bin/sh\necho process $$\nexec sleep 600\n");
         Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwx------"));
@@ -62,8 +64,7 @@ final class LauncherIT {
     /// As in a checkout that another user has built. A folder in the place of the lock refuses even root.
     @Test
     void whoCannotBuildIsToldSo() throws Exception {
-        Path home = Files.createDirectories(folder.resolve("home"));
-        Files.copy(Path.of("..", "ordeal"), home.resolve("ordeal"));
+        Path home = checkout();
         Files.createDirectories(home.resolve(".ordeal/lock"));
         Process tool =
                 new ProcessBuilder("sh", home.resolve("ordeal").toString(), "--version")
@@ -74,6 +75,60 @@ final class LauncherIT {
                         "ordeal: cannot write to %s, which another user has made: build as that user, or in a checkout of your own\n"
                                 .formatted(home.toRealPath().resolve(".ordeal")));
         assertThat(tool.waitFor()).as("2 means undecided").isEqualTo(255);
+    }
+
+    @Test
+    void theZipArchivesItsClassesAtTheFirstCheck() throws IOException {
+        Path zip = folder.resolve("the zip");
+        copyFiles(Path.of("..").resolve(BIN), zip.resolve("bin"));
+        copyFiles(Path.of("target/lib"), zip.resolve("lib"));
+        Files.copy(Path.of("target/ordeal.jar"), zip.resolve("lib/ordeal.jar"));
+        Path cache = folder.resolve("cache");
+
+        assertThat(check(zip, cache, "-Xlog:class+load"))
+                .contains("VALID", "cli.Ordeal source: shared objects file");
+        assertThat(check(zip, cache, "-Xshare:off")).contains("VALID");
+        assertThat(cache.resolve("ordeal/classes").toFile().list()).hasSize(1);
+        assertThat(check(zip, Path.of("/dev/null"), "")).as("without a cache").contains("VALID");
+    }
+
+    private String check(Path zip, Path cache, String options) throws IOException {
+        Path history =
+                Files.writeString(
+                        folder.resolve("history.jsonl"),
+"""
+{"process":0,"type":"invoke","f":"write","value":1}
+{"process":0,"type":"ok","f":"write"}
+{"process":1,"type":"invoke","f":"read"}
+{"process":1,"type":"ok","f":"read","value":1}
+""");
+        ProcessBuilder check =
+                new ProcessBuilder(
+                        "sh",
+                        zip + "/bin/ordeal",
+                        "check",
+                        "--model",
+                        "register",
+                        history.toString());
+        check.environment().put("XDG_CACHE_HOME", cache.toString());
+        check.environment().put("ORDEAL_JAVA_OPTS", options);
+        return Command.run(check).said();
+    }
+
+    private Path checkout() throws IOException {
+        Path home = Files.createDirectories(folder.resolve("home"));
+        Files.copy(Path.of("..", "ordeal"), home.resolve("ordeal"));
+        copyFiles(Path.of("..").resolve(BIN), home.resolve(BIN));
+        return home;
+    }
+
+    private static void copyFiles(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        try (Stream<Path> files = Files.list(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(file.getFileName()));
+            }
+        }
     }
 
     private static List<String> remains(Path home) throws IOException {

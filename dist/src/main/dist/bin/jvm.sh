@@ -1,0 +1,101 @@
+# How the launchers of the zip and of a checkout start the JVM. They set home, jdk, jdk_version (25) and jdk_full (25.0.1) first.
+# shellcheck shell=sh
+
+# Newer JVMs warn about features that Netty, protobuf, JNA and JLine use.
+quiet=''
+if [ "$jdk_version" -ge 22 ]; then quiet='--enable-native-access=ALL-UNNAMED'; fi
+if [ "$jdk_version" -ge 24 ]; then quiet="$quiet --sun-misc-unsafe-memory-access=allow"; fi
+# Histories and simulations are many small objects.
+headers=''
+if [ "$jdk_version" -ge 25 ]; then headers=-XX:+UseCompactObjectHeaders; fi
+# An archive of loaded classes, which only this version of the JVM can use.
+archive=java-$jdk_full.archive
+
+# train CLASS-PATH ARCHIVE: judges small histories and reads a wrong ordeal.yaml once, so that the classes for it are in the archive, which fits only
+# where it was made. It only makes the start faster: where it cannot be made, the start goes without. Nothing else is run: classes of
+# the other commands in the archive would have the JVM open every jar at each start. What the JVM learnt in that short run about
+# which way code mostly goes is left out: the start is no faster with it, and simulations, of which it is not true, are 3 % slower.
+train() {
+  samples=$(mktemp -d "$2.XXXXXX") || return 0
+  for seen in 1 null; do
+    cat > "$samples/$seen.jsonl" <<END
+{"time":1000,"process":0,"type":"invoke","f":"write","key":"x","value":1}
+{"time":2000,"process":0,"type":"ok","f":"write","key":"x"}
+{"time":3000,"process":1,"type":"invoke","f":"read","key":"x"}
+{"time":4000,"process":1,"type":"ok","f":"read","key":"x","value":$seen}
+{"time":5000,"process":1,"type":"invoke","f":"write","key":"y","value":[1]}
+{"time":6000,"process":1,"type":"ok","f":"write","key":"y"}
+{"time":7000,"process":1,"type":"invoke","f":"write","key":"y","value":[1]}
+{"time":8000,"process":2,"type":"invoke","f":"cas","key":"y","value":[[1],2]}
+{"time":9000,"process":2,"type":"ok","f":"cas","key":"y"}
+END
+  done
+  cat > "$samples/ordeal.yaml" <<END
+name: store
+nodes: many
+ports: {client: 8000, peer: 9000}
+start: [store, "{listen:client}", "{others:{id}={address:peer}}"]
+links: proxy
+raedy: tcp
+leader: "http://{ip}:{client}/leader"
+client: [client]
+claims: {register: serial}
+END
+  if [ "$jdk_version" -ge 25 ]; then
+    record=AOTCacheOutput
+    # Adapters are machine code, and machines with other processors may share a home directory.
+    untaught='-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTAdapterCaching'
+  else
+    record=ArchiveClassesAtExit untaught=''
+  fi
+  # Word splitting is what separates the options.
+  # shellcheck disable=SC2086
+  "$jdk/bin/java" $untaught "-XX:$record=$samples/archive" $quiet $headers -cp "$1" dev.ordeal.workloads.cli.Training \
+    "$samples/1.jsonl" "$samples/null.jsonl" "$samples/ordeal.yaml" > /dev/null 2>&1 < /dev/null || rm -f "$samples/archive"
+  # Other commands see the whole archive or none. An empty one says that it was tried.
+  touch "$samples/archive"
+  mv -f "$samples/archive" "$2"
+  rm -rf "$samples"
+}
+
+# start CLASS-PATH ARCHIVE ARGUMENT…: becomes the command line.
+start() {
+  class_path=$1 classes=$2
+  shift 2
+  asked="${ORDEAL_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
+  # Simulations drop what they make right away, on every core: the collector that has the least to do with each reference. Two
+  # that are asked for are an error to the JVM, so whoever asks for one gets that. The compiler inlines and unrolls less: it takes
+  # half of the first minute otherwise. In other commands it begins later, because it would take half of a short one.
+  tuning='-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=20000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=600000'
+  case "${1:-} ${2:-}|$asked" in
+    *'|'*-XX:*GC*) ;;
+    'sim '* | 'shrink '* | 'nightly '* | 'planted-bugs '* | 'scoreboard '* | 'bench sim|'*)
+      tuning='-XX:+UseParallelGC -XX:InlineSmallCode=1000 -XX:LoopUnrollLimit=20' ;;
+  esac
+  # A run in virtual time happens in another JVM. This one only plans it and judges a short history, which the second compiler never repays.
+  case "$* |$asked" in
+    *'|'*-XX:*) ;;
+    'run '*--cluster[\ =]virtual\ * | 'run '*--cluster[\ =]*jvm\ *) tuning='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
+  esac
+  # Huge pages, where Linux gives them to whoever asks.
+  { read -r pages < /sys/kernel/mm/transparent_hugepage/enabled; } 2> /dev/null || pages='[never]'
+  case $pages in *'[never]'*) ;; *) tuning="$tuning -XX:+UseTransparentHugePages" ;; esac
+  # The command in messages: only the name, if the PATH contains it.
+  case ":$PATH:" in *":${0%/*}:"*) program=${0##*/} ;; *) program=$0 ;; esac
+  set -- -cp "$class_path" -Dordeal.home="$home" -Dordeal.program="$program" -Dlogback.configurationFile=logback-ordeal.xml dev.ordeal.workloads.cli.Ordeal "$@"
+  # Java can tell whether its standard output is a terminal, but not its standard error.
+  if [ -t 2 ]; then set -- -Dordeal.stderr.terminal=true "$@"; fi
+  # An archive that does not fit is passed over without a word. The JVM refuses one beside these options.
+  case $asked in *-Xshare* | *-XX:Shared* | *-XX:AOT* | *-XX:ArchiveClasses*) classes='' ;; esac
+  if [ -s "$classes" ]; then
+    if [ "$jdk_version" -ge 25 ]; then
+      set -- -XX:AOTCache="$classes" -Xlog:aot=off "$@"
+    else
+      set -- -XX:SharedArchiveFile="$classes" -Xshare:auto "$@"
+    fi
+    set -- -Xlog:cds=off -Xlog:class+path=off "$@"
+  fi
+  # Word splitting is what separates the options.
+  # shellcheck disable=SC2086
+  exec "$jdk/bin/java" $quiet $headers $tuning ${ORDEAL_JAVA_OPTS:-} "$@"
+}
