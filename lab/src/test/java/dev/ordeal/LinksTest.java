@@ -50,14 +50,10 @@ final class LinksTest {
         assertThat(missing).isEmpty();
     }
 
-    /// Other people link to them. One that has moved has a line that says where it is.
+    /// Messages of released versions name them. One that has moved has a line that says where it is.
     @Test
     void releasedPagesAreThere() {
-        String released =
-                """
-                adding-a-system architecture ci compatibility decisions faults fleet glossary histories judge junit nightly performance
-                planted-bugs reading-a-report real-bugs results service simulate-your-code systems tutorial using your-system\
-                """;
+        String released = "compatibility faults fleet nightly tutorial your-system";
         assertThat(released.split("\\s+", -1))
                 .allSatisfy(name -> assertThat(HOME.resolve("docs/" + name + ".md")).exists());
     }

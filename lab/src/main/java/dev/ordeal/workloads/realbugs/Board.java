@@ -3,6 +3,7 @@ package dev.ordeal.workloads.realbugs;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.ordeal.results.page.HtmlPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +83,7 @@ public record Board(String machine, List<Result> results) {
             of(bug).ifPresent(result -> page.append(row(bug, result)));
         }
         page.append("\nLast run on ").append(machine).append(".\n");
+        page.append(HtmlPage.resource(Board.class, "own-finds.md"));
         for (RealBug bug : RealBugs.ALL) {
             of(bug).ifPresent(result -> page.append(details(bug, result)));
         }
