@@ -96,6 +96,11 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// Brings `node.log` up to date, if the node does not write it itself. Unless `all` lines are needed, it may be seconds old.
     default void fetchLog(NodeId node, boolean all) {}
 
+    /// Whether it writes `node.log.times` itself, because it knows when each line was printed.
+    default boolean timesLogs() {
+        return false;
+    }
+
     default Duration watchInterval() {
         return Duration.ofMillis(50);
     }

@@ -38,9 +38,16 @@ final class NodeLog {
     static final int LINES = 12;
 
     private final Path log;
+    private final boolean isTimed;
     private long read;
 
     NodeLog(Path log) {
+        this(log, /* isTimed= */ false);
+    }
+
+    /// @param isTimed whether its writer notes the times, which are exact then
+    NodeLog(Path log, boolean isTimed) {
+        this.isTimed = isTimed;
         this.log = log;
     }
 
@@ -71,7 +78,9 @@ final class NodeLog {
                 return List.of();
             }
             read = from + end;
-            Files.writeString(times(log), nowNanos + " " + read + "\n", CREATE, APPEND);
+            if (!isTimed) {
+                Files.writeString(times(log), nowNanos + " " + read + "\n", CREATE, APPEND);
+            }
             return new String(bytes, 0, end, StandardCharsets.UTF_8).lines().toList();
         } catch (FileNotFoundException e) {
             return List.of();

@@ -140,7 +140,7 @@ final class NodeWatch implements AutoCloseable {
 
         Watched(NodeId node) {
             this.node = node;
-            this.log = new NodeLog(spec.nodeDirectory(node).resolve("node.log"));
+            this.log = new NodeLog(spec.nodeDirectory(node).resolve("node.log"), host.timesLogs());
             this.asserted = new NodeLog(spec.nodeDirectory(node).resolve(Assertions.FILE));
         }
 

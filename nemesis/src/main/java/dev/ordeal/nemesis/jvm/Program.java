@@ -6,17 +6,25 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.virtual.world.Node;
+import dev.ordeal.virtual.world.World;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /// What runs on a simulated machine as a node of the tested system, and its log.
 abstract class Program {
     private final Path log;
 
     /// What it printed since the log was last written. Only one thread of a simulation runs at a time.
-    private final StringBuilder printed = new StringBuilder();
+    private final List<Line> printed = new ArrayList<>();
+
+    private final World world = VirtualHost.simulation().world;
 
     private boolean paused;
+
+    private record Line(long nanos, String text) {}
 
     Program(Path log) {
         this.log = log;
@@ -30,7 +38,7 @@ abstract class Program {
     abstract String loseUnsynced();
 
     void prints(String line) {
-        printed.append(line).append('\n');
+        printed.add(new Line(world.nanos(), line + "\n"));
     }
 
     boolean isOver() {
@@ -64,12 +72,22 @@ abstract class Program {
         return isOver() ? "exit code " + exitCode() : "still running";
     }
 
+    /// The file beside the log says at which time it had which length.
     final void writeLog() {
-        if (!printed.isEmpty()) {
-            String text = printed.toString();
-            printed.setLength(0);
-            append(log, text);
+        if (printed.isEmpty()) {
+            return;
         }
+        StringBuilder text = new StringBuilder();
+        StringBuilder times = new StringBuilder();
+        long length = log.toFile().length();
+        for (Line line : printed) {
+            length += line.text.getBytes(StandardCharsets.UTF_8).length;
+            text.append(line.text);
+            times.append(line.nanos).append(' ').append(length).append('\n');
+        }
+        printed.clear();
+        append(log, text.toString());
+        append(log.resolveSibling(log.getFileName() + ".times"), times.toString());
     }
 
     static void append(Path file, String text) {

@@ -225,6 +225,11 @@ abstract class VirtualHost extends PublishedHost<Program> {
     }
 
     @Override
+    public boolean timesLogs() {
+        return true;
+    }
+
+    @Override
     public synchronized void fetchLog(NodeId node, boolean all) {
         Program program = started.get(node);
         if (program != null) {

@@ -1,5 +1,6 @@
 package dev.ordeal.results.record;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -134,9 +135,15 @@ public record RunFacts(
                 List.of());
     }
 
+    /// Whether real programs ran in virtual time.
+    @JsonIgnore
+    public boolean isInVirtualTime() {
+        return List.of("jvm", "jvms", "virtual").contains(cluster);
+    }
+
     /// The command that carries out the plan of a run of programs in virtual time with real processes; empty for other runs.
     public Optional<String> commandForProcesses() {
-        if (!List.of("jvm", "jvms", "virtual").contains(cluster)) {
+        if (!isInVirtualTime()) {
             return Optional.empty();
         }
         String there = "--cluster process";

@@ -132,7 +132,8 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
         };
     }
 
-    private static List<Mark> marks(ReportedRun run, FirstViolation violation, long from, long to) {
+    /// The operations of the evidence, and the faults and failures between two times.
+    static List<Mark> marks(ReportedRun run, FirstViolation violation, long from, long to) {
         List<Mark> marks = new ArrayList<>();
         for (Timeline.Strike strike : run.timeline.strikes()) {
             if (strike.skipped() == null) {

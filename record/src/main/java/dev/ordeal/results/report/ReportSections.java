@@ -35,6 +35,7 @@ final class ReportSections {
                             "Messages around the evidence",
                             false,
                             run -> run.diagram(MAX_MESSAGES)),
+                    new Ours("logs", "Logs around the evidence", false, ReportedRun::logs),
                     new Ours("checks", "What was checked", false, ReportSections::checks),
                     new Ours("faults", "Faults and leaders", true, ReportSections::faults),
                     load("operations", "Operations of each client"),

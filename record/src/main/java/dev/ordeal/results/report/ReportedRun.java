@@ -9,6 +9,7 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RecordedMessages;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
@@ -38,6 +39,9 @@ public final class ReportedRun {
 
     private final RecordedMessages messages;
 
+    /// Null without a run's directory.
+    private final @Nullable RecordedLogs logs;
+
     /// Null if the run is not violated, or nothing is known about it.
     private final @Nullable FirstViolation violation;
 
@@ -50,7 +54,7 @@ public final class ReportedRun {
             History history,
             List<NodeStreams> nodes,
             Judgement judgement) {
-        this(facts, history, nodes, judgement, RecordedMessages.NONE);
+        this(facts, history, nodes, judgement, RecordedMessages.NONE, null);
     }
 
     /// A run with what else its folder has to explain a violation: the messages between its nodes.
@@ -64,7 +68,13 @@ public final class ReportedRun {
                 judgement.violated().isEmpty()
                         ? RecordedMessages.NONE
                         : RecordedMessages.read(directory, facts);
-        return new ReportedRun(facts, history, nodes, judgement, messages);
+        return new ReportedRun(
+                facts,
+                history,
+                nodes,
+                judgement,
+                messages,
+                new RecordedLogs(directory, facts.originNanos()));
     }
 
     private ReportedRun(
@@ -72,7 +82,9 @@ public final class ReportedRun {
             History history,
             List<NodeStreams> nodes,
             Judgement judgement,
-            RecordedMessages messages) {
+            RecordedMessages messages,
+            @Nullable RecordedLogs logs) {
+        this.logs = logs;
         this.messages = messages;
         this.facts = facts;
         this.history = history;
@@ -101,6 +113,13 @@ public final class ReportedRun {
         return facts == null || violation == null
                 ? Optional.empty()
                 : MessageDiagram.of(facts, this, violation, messagesShown);
+    }
+
+    /// Empty if the run is not violated, or has no logs.
+    Optional<MergedLogs> logs() {
+        return facts == null || violation == null || logs == null
+                ? Optional.empty()
+                : MergedLogs.of(facts, logs, this, violation);
     }
 
     /// A sentence for each value that a piece of evidence reads, and whose writer it lacks.

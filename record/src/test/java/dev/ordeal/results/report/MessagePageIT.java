@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.results.page.Browser;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,5 +39,18 @@ final class MessagePageIT {
                         .open(Files.writeString(folder.resolve("page.html"), html), "", 390);
 
         assertThat(opened.dom()).contains("<p class=\"notice\">Scroll sideways");
+    }
+
+    @Test
+    void aLineOfALogStaysText() throws Exception {
+        MergedLogsTest.log(folder, "n1", 901_000_000, List.of("</script><img src=x>"));
+        String html = HtmlReport.of(MessageDiagramTest.run(folder, ""));
+
+        Browser.Opened opened =
+                Browser.installed().open(Files.writeString(folder.resolve("page.html"), html), "");
+
+        assertThat(opened.errors()).isEmpty();
+        assertThat(opened.dom())
+                .contains("<b>n1</b><span class=\"text\">&lt;/script&gt;&lt;img src=x&gt;</span>");
     }
 }

@@ -1,0 +1,107 @@
+package dev.ordeal.results.record;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/// The logs of all nodes of a run, by time. They explain a verdict and never decide one, so a missing or damaged log has no lines.
+///
+/// @param originNanos the beginning of the run, on the clock of `node.log.times`
+public record RecordedLogs(RunDirectory directory, long originNanos) {
+    private static final int MOST_CHARACTERS = 400;
+
+    /// Of what was written at one time, only so much of the end is read.
+    private static final int MOST_BYTES = 32 << 10;
+
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
+
+    /// A line of a log.
+    ///
+    /// @param offset where the part of the log begins that has it
+    /// @param number in that part
+    public record Line(long atNanos, String node, long offset, int number, String text) {}
+
+    /// What a node wrote at one time.
+    private record Part(long atNanos, long from, long to) {}
+
+    /// Of each node, so many lines up to each of these moments and so many after it, merged by time.
+    public List<Line> around(Collection<Long> moments, int before, int after) {
+        SortedSet<Line> lines =
+                new TreeSet<>(
+                        Comparator.comparingLong(Line::atNanos)
+                                .thenComparing(Line::node)
+                                .thenComparingLong(Line::offset)
+                                .thenComparingInt(Line::number));
+        for (String node : directory.nodeNames()) {
+            try (RandomAccessFile log =
+                    new RandomAccessFile(directory.node(node).resolve("node.log").toFile(), "r")) {
+                List<Part> parts = parts(node);
+                for (long moment : moments) {
+                    int split =
+                            (int) parts.stream().takeWhile(part -> part.atNanos <= moment).count();
+                    read(node, log, parts.subList(Math.max(0, split - before), split))
+                            .reversed()
+                            .stream()
+                            .limit(before)
+                            .forEach(lines::add);
+                    read(node, log, parts.subList(split, Math.min(parts.size(), split + after)))
+                            .stream()
+                            .limit(after)
+                            .forEach(lines::add);
+                }
+            } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
+                // The other nodes still explain something.
+            }
+        }
+        return List.copyOf(lines);
+    }
+
+    private List<Part> parts(String node) throws IOException {
+        List<Part> parts = new ArrayList<>();
+        for (String line : Files.readAllLines(directory.node(node).resolve("node.log.times"))) {
+            String[] words = line.split(" ", 2);
+            parts.add(
+                    new Part(
+                            Long.parseLong(words[0]) - originNanos,
+                            parts.isEmpty() ? 0 : parts.getLast().to,
+                            Long.parseLong(words[1])));
+        }
+        return parts;
+    }
+
+    private static List<Line> read(String node, RandomAccessFile log, List<Part> parts)
+            throws IOException {
+        List<Line> lines = new ArrayList<>();
+        for (Part part : parts) {
+            byte[] bytes = new byte[Math.clamp(part.to - part.from, 0, MOST_BYTES)];
+            log.seek(part.to - bytes.length);
+            log.readFully(bytes);
+            List<String> texts =
+                    COLOUR.matcher(new String(bytes, StandardCharsets.UTF_8))
+                            .replaceAll("")
+                            .lines()
+                            .filter(text -> !text.isBlank())
+                            .toList();
+            for (int number = 0; number < texts.size(); number++) {
+                lines.add(
+                        new Line(
+                                part.atNanos, node, part.from, number, clipped(texts.get(number))));
+            }
+        }
+        return lines;
+    }
+
+    private static String clipped(String text) {
+        return text.codePointCount(0, text.length()) <= MOST_CHARACTERS
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, MOST_CHARACTERS)) + "…";
+    }
+}
