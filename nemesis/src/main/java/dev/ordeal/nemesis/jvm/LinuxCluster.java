@@ -14,6 +14,9 @@ import java.util.Optional;
 /// A cluster of any programs, each on a simulated machine, in virtual time. Whoever starts it runs in the same
 /// [simulation][dev.ordeal.virtual.agent.Simulation]; elsewhere it only tells which faults it can inject.
 public final class LinuxCluster {
+    /// In the directory of the nodes: the real files that their programs have started or opened, a path in each line.
+    public static final String USED_FILES = "used-files.txt";
+
     private LinuxCluster() {}
 
     /// Where nodes are told to listen.

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.virtual.agent.points.JvmEquipment;
+import dev.ordeal.virtual.kernel.process.UsedFiles;
 import dev.ordeal.virtual.world.Equipment;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -181,6 +184,10 @@ final class LinuxHost extends VirtualHost {
     @Override
     public synchronized void close() {
         super.close();
+        if (!started.isEmpty()) {
+            writeUsedFiles();
+            RefusedWrites.write(spec.directory(), UsedFiles.of(simulation().world.net).refused);
+        }
         Map<String, List<String>> nodesByEffect = new TreeMap<>();
         for (NodeId node : new TreeSet<>(started())) {
             for (String effect : machine(node).disk.strictEffects()) {
@@ -190,6 +197,17 @@ final class LinuxHost extends VirtualHost {
         Path file = spec.directory().resolve(DiskKind.STRICT_EFFECTS);
         nodesByEffect.forEach((effect, nodes) ->
                 Program.append(file, String.join(", ", nodes) + ": " + effect + "\n"));
+    }
+
+    private void writeUsedFiles() {
+        Set<String> files = new TreeSet<>();
+        UsedFiles.of(simulation().world.net)
+                .forEach((machine, path) -> {
+                    Volumes image = volumes.get(new NodeId(machine));
+                    (image == null ? Optional.of(path) : image.usersFile(path))
+                            .ifPresent(files::add);
+                });
+        Program.append(spec.directory().resolve(LinuxCluster.USED_FILES), String.join("\n", files));
     }
 
     private Installation installation(Launch launch) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -65,6 +66,15 @@ final class Volumes {
 
     String workingDirectory() {
         return container.workingDirectory();
+    }
+
+    /// The user's file of which the node has a copy at a path; empty if what is there comes from the image.
+    Optional<String> usersFile(String path) {
+        return container.volumes().reversed().stream()
+                .filter(volume -> (path + "/").startsWith(volume.target() + "/"))
+                .findFirst()
+                .filter(volume -> !volume.source().startsWith(container.root()))
+                .map(volume -> volume.source() + path.substring(volume.target().length()));
     }
 
     RootFs rootFs() throws IOException {

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The judgement and the reports of a run or a history. It does not hold the history, which may be large.
@@ -155,6 +156,17 @@ public record JudgedRun(
                 TextReport.ofHistory(history, judgement),
                 List.of(),
                 page);
+    }
+
+    /// The same with one more note, which its stored reports do not have.
+    public JudgedRun withNote(String note) {
+        return new JudgedRun(
+                judgement,
+                operations,
+                Stream.concat(notes.stream(), Stream.of(note)).toList(),
+                text + "Note: " + note + "\n",
+                story,
+                report);
     }
 
     public int exitCode() {

@@ -14,6 +14,7 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.jvm.ChangedFiles;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
+import dev.ordeal.nemesis.jvm.RefusedWrites;
 import dev.ordeal.nemesis.sim.VirtualTime;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -255,6 +256,7 @@ public final class Session {
             try {
                 if (simulated) {
                     Simulation.carryOut(scenario.spec(), runner, virtual, directory::publish);
+                    RunInputs.write(directory, spec, nodeOptions());
                 } else {
                     time.runUntil(runner.start());
                     // Only now the system is certainly downloaded and knows its version, on which
@@ -277,6 +279,7 @@ public final class Session {
         directory.write(facts(possible.spec(), originNanos));
         Folders.write(directory.plan(), PlanJson.write(possible));
         CheckPrograms.write(directory, possible.spec().checkPrograms());
+        RunOrigin.write(directory.path(), possible.spec());
         return possible;
     }
 
@@ -317,6 +320,7 @@ public final class Session {
             } else {
                 jvm.release();
             }
+            RunInputs.write(directory, possible.spec(), nodeOptions());
             writeNotes(List.of());
             return new RepeatedRun(possible, nodeOptions(), outcome, isNew);
         } catch (ClusterException e) {
@@ -340,6 +344,7 @@ public final class Session {
         List<String> sentences = new ArrayList<>(reservations(possible.spec()));
         DiskNotes.kind(possible).ifPresent(sentences::add);
         ChangedFiles.sentence(directory.nodes()).ifPresent(sentences::add);
+        RefusedWrites.sentence(directory.nodes()).ifPresent(sentences::add);
         sentences.addAll(more);
         directory.write(facts(possible.spec(), 0, sentences));
     }

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.session;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.UserFolder;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,15 @@ final class UserMark {
             return HexFormat.of().formatHex(mac.doFinal(content));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has " + ALGORITHM, e);
+        }
+    }
+
+    /// Empty if there is no place for the key.
+    static String ofOrNone(String text) {
+        try {
+            return of(text.getBytes(StandardCharsets.UTF_8));
+        } catch (ClusterException e) {
+            return "";
         }
     }
 

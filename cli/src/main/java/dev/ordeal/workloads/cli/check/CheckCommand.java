@@ -142,6 +142,9 @@ public final class CheckCommand extends OrdealCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (paths.size() == 1 && RunPath.isRun(paths.getFirst())) {
+            plugins.loadThoseOf(paths.getFirst());
+        }
         new Engines().require("engine", engine);
         files.validate();
         Optional<String> check = promise.check();

@@ -1,17 +1,26 @@
 package dev.ordeal.workloads.cli.run;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.RunOrigin;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 public final class Plans {
@@ -30,8 +39,48 @@ public final class Plans {
         return Files.isDirectory(path) ? RunDirectory.open(path).plan() : path;
     }
 
-    static Scenario given(Path path) {
-        return WrongArgument.ifRefused(() -> read(file(path)));
+    /// Reads a plan with the plugins of its run.
+    static Scenario given(Path path, PluginsOption plugins) {
+        return WrongArgument.ifRefused(() -> {
+            plugins.loadThoseOf(directoryOf(file(path)));
+            return read(file(path));
+        });
+    }
+
+    private static Path directoryOf(Path plan) {
+        return Objects.requireNonNull(plan.toAbsolutePath().getParent());
+    }
+
+    /// The run that a plan is of, by a path that stays when `latest` moves on; empty if there is only the plan.
+    static Optional<RunDirectory> runOf(Path path) {
+        try {
+            Path plan = file(path).toRealPath();
+            return Optional.of(new RunDirectory(directoryOf(plan)))
+                    .filter(run -> run.plan().equals(plan) && Files.exists(run.history()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// A plan names its description as the user typed it, perhaps in another directory.
+    private static String withDescription(String plan, Path file) {
+        String description =
+                RunOrigin.in(directoryOf(file))
+                        .filter(RunOrigin::belongsToUser)
+                        .map(RunOrigin::description)
+                        .orElse("");
+        try {
+            JsonNode json = StoredJson.JSON.readTree(description.isEmpty() ? "" : plan);
+            if (json.path("spec") instanceof ObjectNode spec
+                    && !new File(spec.path("system").asText()).isFile()
+                    && new File(description).isFile()) {
+                spec.put("system", description);
+                return json.toString();
+            }
+        } catch (JsonProcessingException e) {
+            // PlanJson explains it.
+        }
+        return plan;
     }
 
     /// A file is itself a plan.
@@ -52,7 +101,7 @@ public final class Plans {
                     "there is no plan " + file + ": name a run directory or a plan.json");
         }
         try {
-            Scenario scenario = PlanJson.read(Files.readString(file));
+            Scenario scenario = PlanJson.read(withDescription(Files.readString(file), file));
             String bug = scenario.spec().bug();
             if (bug != null && !SimulatedSystems.bugs().contains(bug)) {
                 throw new RecordException(file + ": spec.bug: there is no bug \"" + bug + "\"");

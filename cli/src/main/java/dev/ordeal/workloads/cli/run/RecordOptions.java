@@ -18,6 +18,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.NodeOptions;
 import dev.ordeal.workloads.session.Session;
 import dev.ordeal.workloads.session.Session.Adaptation;
 import java.io.IOException;
@@ -27,6 +28,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -119,6 +122,15 @@ final class RecordOptions {
 
     /// @throws WrongArgument if the cluster cannot carry out the scenario
     int carryOut(Scenario scenario, String repeat, Adaptation adaptation) {
+        return carryOut(scenario, repeat, adaptation, directory -> Optional.empty());
+    }
+
+    /// @param note what else is to be said with the verdict of the finished run
+    int carryOut(
+            Scenario scenario,
+            String repeat,
+            Adaptation adaptation,
+            Function<RunDirectory, Optional<String>> note) {
         Session session = begin(scenario, repeat);
         String what = ": the run up to now is judged within about 10 s";
         // A simulated run has no handler: it is short, and the same seed must give the same run.
@@ -127,7 +139,7 @@ final class RecordOptions {
                 simulated ? null : Interrupt.stopping(what, session::interrupt, messages());
         try (handler) {
             JudgedRun judged = carryOut(session, scenario, repeat, adaptation);
-            judged.print(out(), json);
+            note.apply(session.directory()).map(judged::withNote).orElse(judged).print(out(), json);
             return judged.exitCode();
         } catch (WrongArgument e) {
             throw e; // Nothing was started.
@@ -140,6 +152,10 @@ final class RecordOptions {
             command.commandLine().getErr().println(text);
             return ExitCode.FAILED.number();
         }
+    }
+
+    NodeOptions nodeOptions() {
+        return new NodeOptions(startTimeout, allowed);
     }
 
     /// Lets a debugger into the next run.

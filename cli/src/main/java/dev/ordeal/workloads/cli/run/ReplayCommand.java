@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystem;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
+import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.cli.terminal.Clusters;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.RunPath;
@@ -18,6 +19,7 @@ import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.ReplayComparison;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -35,7 +37,7 @@ import picocli.CommandLine.Parameters;
         name = "replay",
         description = {
             "Repeats the plan of an earlier run, and judges the new run.",
-            "A simulated run repeats byte for byte. On processes and in Docker, only the operations, the faults and their times repeat; a message names each part of the plan that such a cluster cannot repeat."
+            "A run in simulation or in virtual time repeats byte for byte: a note says that it is the same, or from where on it differs and what has changed. On processes and in Docker, only the operations, the faults and their times repeat; a message names each part of the plan that such a cluster cannot repeat."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -96,7 +98,7 @@ public final class ReplayCommand extends OrdealCommand {
 
     @Override
     public Integer call() {
-        Scenario recorded = Plans.given(plan);
+        Scenario recorded = Plans.given(plan, record.plugins);
         ClusterKind kind = recorded.spec().cluster();
         if (cluster != null) {
             kind = Clusters.kind(cluster, ClusterKind.values());
@@ -126,7 +128,26 @@ public final class ReplayCommand extends OrdealCommand {
             record.messages()
                     .println("not repeated: the strict disk, which needs --cluster virtual");
         }
-        return record.carryOut(scenario, repeat, this::repeatable);
+        Optional<RunDirectory> original = Plans.runOf(plan);
+        return record.carryOut(
+                scenario,
+                repeat,
+                this::repeatable,
+                replayed ->
+                        original.map(run ->
+                                comparison(
+                                        recorded, scenario, new ReplayComparison(run, replayed))));
+    }
+
+    private static String comparison(Scenario recorded, Scenario replayed, ReplayComparison runs) {
+        ClusterKind kind = replayed.spec().cluster();
+        if (kind != ClusterKind.SIM && !kind.isVirtual()) {
+            return "on real nodes a replay has the plan of the recorded run, and another history";
+        }
+        if (kind != recorded.spec().cluster() || replayed.disk() != recorded.disk()) {
+            return "with another cluster or disk a replay has the plan of the recorded run, and is not compared with it";
+        }
+        return runs.sentence();
     }
 
     /// The time of the run that the user names.

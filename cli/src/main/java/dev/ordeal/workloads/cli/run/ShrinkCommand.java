@@ -171,7 +171,7 @@ public final class ShrinkCommand extends OrdealCommand {
         }
         WrongArgument.when(runs < 1, "--runs must be 1 or more, not %s", runs);
         if (plan != null) {
-            return Plans.given(plan);
+            return Plans.given(plan, plugins);
         }
         Workload chosen = Choices.workload(workload);
         new Choices.PlantedBugs().require("bug", bug);

@@ -1,12 +1,15 @@
 package dev.ordeal.workloads.cli.terminal;
 
+import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -50,11 +53,39 @@ public final class PluginsOption {
         }
         Thread thread = Thread.currentThread();
         thread.setContextClassLoader(
-                new URLClassLoader(places.toArray(URL[]::new), thread.getContextClassLoader()));
+                new URLClassLoader(
+                        RunOrigin.PLUGINS,
+                        places.toArray(URL[]::new),
+                        thread.getContextClassLoader()));
         requireDifferent("workloads", Choices.names(Workload.all(), Workload::name));
         requireDifferent("faults", Choices.names(Faults.all(), Fault::text));
         requireDifferent("systems", Systems.names());
         SystemOptions.refresh(command.commandLine().getCommandSpec());
+    }
+
+    /// Loads the plugins that a run had, unless the user has named some. Of those that are gone, or somebody else's, it only tells.
+    public void loadThoseOf(Path run) {
+        RunOrigin origin = RunOrigin.in(run).orElse(null);
+        if (origin == null || origin.plugins().isEmpty() || !RunOrigin.loadedPlugins().isEmpty()) {
+            return;
+        }
+        String paths = String.join(File.pathSeparator, origin.plugins());
+        if (!origin.belongsToUser()
+                || !origin.plugins().stream().map(Path::of).allMatch(Files::exists)) {
+            command.commandLine()
+                    .getErr()
+                    .println(
+                            Printable.line(
+                                    "the run had the plugins "
+                                            + paths
+                                            + ", which are gone or are those of another user or machine: name them with --plugins"));
+            return;
+        }
+        try {
+            load(paths);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static List<Path> jarsIn(Path path) throws IOException {

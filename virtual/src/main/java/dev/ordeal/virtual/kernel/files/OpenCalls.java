@@ -18,6 +18,7 @@ import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.Program;
+import dev.ordeal.virtual.kernel.process.UsedFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -79,6 +80,7 @@ public final class OpenCalls {
         if (ProcFs.isAbsent(path)) {
             return ENOENT;
         }
+        UsedFiles.note(program, path);
         String text = ProcFs.text(thread.process, path);
         if (text == null) {
             text = procFd.information(thread.process, path);

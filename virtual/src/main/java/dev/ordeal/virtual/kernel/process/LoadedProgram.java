@@ -28,6 +28,7 @@ final class LoadedProgram implements Equipment.Loaded {
     /// Gives it the options that the machine has for it. They are not in `/proc`, where scripts look for the command that they started.
     static void equip(LinuxProcess process, Equipment equipment) {
         LoadedProgram program = new LoadedProgram(process);
+        UsedFiles.note(process.program, program.path());
         List<String> options = equipment.options(program);
         if (!options.isEmpty()) {
             program.insert(options);

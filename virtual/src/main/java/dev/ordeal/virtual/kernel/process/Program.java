@@ -222,6 +222,7 @@ public abstract class Program extends Node {
                     "the program wants to write "
                             + path
                             + ", which is read-only: name its directory in compose.writable");
+            UsedFiles.of(world.net).refused.add(path + " (" + name + ")");
         }
     }
 

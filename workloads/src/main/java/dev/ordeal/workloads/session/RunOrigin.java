@@ -1,0 +1,70 @@
+package dev.ordeal.workloads.session;
+
+import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.workloads.plan.RunSpec;
+import java.net.URI;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Where the description and the plugins of a run were, so that it can be repeated from any directory: `origin.json` in its record. Both
+/// are programs, and a record may be somebody else's, so they have a [mark][UserMark].
+///
+/// @param description empty for a system that has none
+public record RunOrigin(String description, List<String> plugins, String mark) {
+    /// The name of a class loader with the user's plugins.
+    public static final String PLUGINS = "plugins";
+
+    private static final String FILE = "origin.json";
+
+    public RunOrigin {
+        plugins = List.copyOf(plugins);
+    }
+
+    /// The jars and directories of classes that this thread has as plugins.
+    public static List<Path> loadedPlugins() {
+        List<Path> plugins = new ArrayList<>();
+        for (ClassLoader loader = Thread.currentThread().getContextClassLoader();
+                loader instanceof URLClassLoader jars && PLUGINS.equals(jars.getName());
+                loader = loader.getParent()) {
+            Stream.of(jars.getURLs())
+                    .map(url -> Path.of(URI.create(url.toString())).normalize())
+                    .forEach(plugins::add);
+        }
+        return plugins;
+    }
+
+    static Optional<Path> descriptionOf(RunSpec spec) {
+        return Optional.of(Path.of(spec.system()).toAbsolutePath().normalize())
+                .filter(file -> spec.system().matches(".*\\.ya?ml") && Files.isRegularFile(file));
+    }
+
+    /// Writes nothing for a run that has neither.
+    public static void write(Path directory, RunSpec spec) {
+        String description = descriptionOf(spec).map(Path::toString).orElse("");
+        List<String> plugins = loadedPlugins().stream().map(Path::toString).toList();
+        if (!description.isEmpty() || !plugins.isEmpty()) {
+            StoredJson.write(
+                    directory.resolve(FILE),
+                    new RunOrigin(description, plugins, markOf(description, plugins)));
+        }
+    }
+
+    public static Optional<RunOrigin> in(Path directory) {
+        return StoredJson.find(directory.resolve(FILE), RunOrigin.class);
+    }
+
+    /// Whether this user has made the run, on this machine.
+    public boolean belongsToUser() {
+        String own = markOf(description, plugins);
+        return !own.isEmpty() && own.equals(mark);
+    }
+
+    private static String markOf(String description, List<String> plugins) {
+        return UserMark.ofOrNone("origin\0" + description + "\0" + String.join("\0", plugins));
+    }
+}
