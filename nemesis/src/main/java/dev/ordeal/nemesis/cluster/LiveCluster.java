@@ -86,6 +86,10 @@ public final class LiveCluster implements Cluster {
                 new FaultsInForce(spec, this, host, workers, watch, lives, diskFaults, random);
     }
 
+    public NodeHost host() {
+        return host;
+    }
+
     @Override
     public Scheduler scheduler() {
         return scheduler;

@@ -38,7 +38,7 @@ final class LinuxHost extends VirtualHost {
     }
 
     /// A node finds its folder at the same path in every run.
-    private static Path view(NodeId node) {
+    static Path view(NodeId node) {
         return Path.of("/tmp", node.name());
     }
 
@@ -53,7 +53,7 @@ final class LinuxHost extends VirtualHost {
     }
 
     @Override
-    public Shell shell(NodeId node) {
+    public SimulatedShell shell(NodeId node) {
         Launch launch = spec.system().launch(inside(node));
         return new SimulatedShell(
                 linuxMachine(node),

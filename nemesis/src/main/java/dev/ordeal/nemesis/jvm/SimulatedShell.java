@@ -8,6 +8,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Runs commands on a simulated machine, in virtual time.
@@ -19,6 +20,11 @@ record SimulatedShell(Machine machine, Function<String, Map<String, String>> var
 
     @Override
     public Exit run(Job job, Duration limit) throws IOException {
+        return run(job, limit, program -> {});
+    }
+
+    /// @param beforeItRuns gets the program
+    Exit run(Job job, Duration limit, Consumer<LinuxProgram> beforeItRuns) throws IOException {
         Map<String, String> environment = new TreeMap<>(variables.apply(job.command().getFirst()));
         environment.putAll(job.environment());
         OutputTail output = new OutputTail();
@@ -29,6 +35,7 @@ record SimulatedShell(Machine machine, Function<String, Map<String, String>> var
                         environment,
                         job.directory(),
                         new LinuxProgram.Printed(output::addLine, errors::addLine));
+        beforeItRuns.accept(program);
         program.endInput();
         int code = awaitEnd(program, limit);
         return new Exit(code, output.toString(), errors.toString());

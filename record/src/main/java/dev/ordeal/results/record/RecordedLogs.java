@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -34,7 +34,7 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
 
     /// Of each node, so many lines up to each of these moments and so many after it, merged by time.
     public List<Line> around(Collection<Long> moments, int before, int after) {
-        SortedSet<Line> lines =
+        Set<Line> lines =
                 new TreeSet<>(
                         Comparator.comparingLong(Line::atNanos)
                                 .thenComparing(Line::node)

@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.jvm.NodeVisit;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Runner;
@@ -49,6 +50,7 @@ final class InsideRun {
                 HistoryWriter history = new HistoryWriter(FOLDER.resolve(HISTORY))) {
             Runner runner =
                     new Runner(scenario.spec(), scenario.plan(), nodes, history, 0, startTimeout);
+            NodeVisit.planIfAsked(nodes, loop);
             try {
                 loop.runUntil(runner.start());
                 loop.runUntil(runner.run());

@@ -5,10 +5,15 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.jvm.NodeVisit;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystem;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
+import dev.ordeal.nemesis.system.Attached;
+import dev.ordeal.nemesis.system.FromImages;
+import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.cli.terminal.Clusters;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
@@ -20,6 +25,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.ReplayComparison;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -52,7 +58,9 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ordeal replay results/latest",
             "  ordeal replay plan.json --cluster process",
-            "  ordeal replay results/latest --debug 5005 --at 1.719s"
+            "  ordeal replay results/latest --debug 5005 --at 1.719s",
+            "  ordeal replay results/latest --at 2.1s --exec redis -- redis-cli get stock",
+            "  ordeal replay results/latest --at 2.1s --exec n1 -- gcore {pid}"
         })
 public final class ReplayCommand extends OrdealCommand {
     /// So that the operation has not begun.
@@ -63,11 +71,25 @@ public final class ReplayCommand extends OrdealCommand {
                     + " another one. To debug the very run that you read, find it with --cluster one-jvm.";
 
     @Parameters(
+            index = "0",
             paramLabel = "PLAN|RUN",
             converter = RunPath.class,
             description =
                     "A plan.json, or a run: its directory, such as results/latest, or its name.")
     private Path plan;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "COMMAND",
+            description = "For --exec, after --: a program and its arguments.")
+    private List<String> command = List.of();
+
+    @Option(
+            names = "--exec",
+            paramLabel = "NODE",
+            description =
+                    "Go to the time of --at, run COMMAND on this node, and end with its exit code. For --cluster virtual. A COMMAND with {pid} runs on this machine, with the stopped process of the node.")
+    private @Nullable String exec;
 
     @Option(
             names = "--cluster",
@@ -88,7 +110,7 @@ public final class ReplayCommand extends OrdealCommand {
             names = "--at",
             paramLabel = "TIME|#N",
             description =
-                    "Wait for the debugger at this time of the run, such as 1.719s, or when the"
+                    "For --exec and --debug: a time of the run, such as 1.719s, or when the"
                             + " operation with this number begins, such as '#149'. The report has"
                             + " both.")
     private @Nullable String at;
@@ -97,7 +119,12 @@ public final class ReplayCommand extends OrdealCommand {
     @Mixin private RecordOptions record;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException, InterruptedException {
+        WrongArgument.when(
+                exec == null
+                        ? !command.isEmpty()
+                        : command.isEmpty() || at == null || debug != null,
+                "a command on a node is written as  RUN --at 2.1s --exec NODE -- COMMAND, without --debug");
         Scenario recorded = Plans.given(plan, record.plugins);
         ClusterKind kind = recorded.spec().cluster();
         if (cluster != null) {
@@ -112,7 +139,9 @@ public final class ReplayCommand extends OrdealCommand {
             }
         }
         String repeat = Program.command("replay", Plans.file(plan)) + onCluster + disk.typed();
-        WrongArgument.when(at != null && debug == null, "--at is for --debug 5005");
+        WrongArgument.when(
+                at != null && debug == null && exec == null,
+                "--at is for --debug 5005 or --exec NODE");
         if (debug != null) {
             WrongArgument.when(
                     kind != ClusterKind.JVM,
@@ -121,7 +150,7 @@ public final class ReplayCommand extends OrdealCommand {
             WrongArgument.when(debug < 1 || debug > 65_535, "--debug must be a port, such as 5005");
             record.debuggedAt(debug, at == null ? 0 : nanos(at));
         }
-        Scenario scenario = disk.applyTo(recorded.on(kind));
+        Scenario scenario = disk.applyTo(on(kind, recorded));
         if (recorded.disk() == DiskKind.STRICT
                 && !kind.hasDiskKinds()
                 && LiveClusters.needsDisks(recorded)) {
@@ -129,6 +158,14 @@ public final class ReplayCommand extends OrdealCommand {
                     .println("not repeated: the strict disk, which needs --cluster virtual");
         }
         Optional<RunDirectory> original = Plans.runOf(plan);
+        if (exec != null && at != null) {
+            return new ReplayExec(
+                            scenario,
+                            original.orElse(null),
+                            new NodeVisit(nanos(at), exec, command),
+                            err())
+                    .carryOut(record.nodeOptions());
+        }
         return record.carryOut(
                 scenario,
                 repeat,
@@ -137,6 +174,18 @@ public final class ReplayCommand extends OrdealCommand {
                         original.map(run ->
                                 comparison(
                                         recorded, scenario, new ReplayComparison(run, replayed))));
+    }
+
+    private static Scenario on(ClusterKind kind, Scenario recorded) {
+        Optional<TestedSystem> system = Systems.named(recorded.spec().system());
+        WrongArgument.when(
+                kind != recorded.spec().cluster()
+                        && system.filter(Attached.class::isInstance)
+                                        .map(TestedSystem::inVirtualTime)
+                                        .orElse(null)
+                                instanceof FromImages,
+                "a compose file has other nodes in virtual time than on an engine, so a plan stays on its cluster: use ordeal run");
+        return WrongArgument.ifRefused(() -> recorded.on(kind));
     }
 
     private static String comparison(Scenario recorded, Scenario replayed, ReplayComparison runs) {

@@ -9,11 +9,15 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The standard output or error of a program, line by line.
 public final class Console extends FileDescription {
     private final Consumer<String> lines;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+
+    /// Null: nobody wants the bytes as they are.
+    private @Nullable ByteArrayOutputStream raw;
 
     public Console(Consumer<String> lines) {
         this.lines = lines;
@@ -31,6 +35,10 @@ public final class Console extends FileDescription {
 
     @Override
     public Result writeBytes(byte[] bytes) {
+        if (raw != null) {
+            raw.writeBytes(bytes);
+            return Result.of(bytes.length);
+        }
         for (byte each : bytes) {
             if (each == '\n') {
                 flush();
@@ -39,6 +47,11 @@ public final class Console extends FileDescription {
             }
         }
         return Result.of(bytes.length);
+    }
+
+    /// From now on it collects bytes there, and makes no lines.
+    public void redirect(ByteArrayOutputStream to) {
+        raw = to;
     }
 
     private void flush() {

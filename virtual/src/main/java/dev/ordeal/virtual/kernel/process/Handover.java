@@ -3,8 +3,10 @@ package dev.ordeal.virtual.kernel.process;
 import static dev.ordeal.virtual.kernel.abi.Errno.EFAULT;
 import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
 import static dev.ordeal.virtual.kernel.abi.Errno.EPIPE;
+import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTNOINTR;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.EPIPE_WITHOUT_SIGNAL;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGSTOP;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGURG;
 
 import dev.ordeal.virtual.kernel.abi.Result;
@@ -62,6 +64,16 @@ final class Handover {
             thread.runAfterwards();
             Ptrace.detachWithSignal(thread.hostTid);
             thread.isHeld = false;
+        }
+    }
+
+    /// Lets a thread leave its call as if it had not made it yet, and stop there.
+    void stopBeforeCall(LinuxThread thread) {
+        long unused =
+                Linux.call(SystemCall.TGKILL, thread.process.hostPid, thread.hostTid, SIGSTOP);
+        if (thread.hasCalled()) {
+            awaitSleep(thread);
+            notifier.answer(thread.notification, ERESTARTNOINTR);
         }
     }
 

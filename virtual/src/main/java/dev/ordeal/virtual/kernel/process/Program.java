@@ -24,9 +24,11 @@ import dev.ordeal.virtual.world.Network;
 import dev.ordeal.virtual.world.Node;
 import dev.ordeal.virtual.world.Timers;
 import dev.ordeal.virtual.world.World;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -294,6 +296,21 @@ public abstract class Program extends Node {
     /// The program reads the end of its standard input.
     public void endInput() {
         input.end();
+    }
+
+    /// Collects its standard output as it is, in place of lines.
+    public void redirectOutput(ByteArrayOutputStream to) {
+        output.redirect(to);
+    }
+
+    /// Stops its processes for good, so that a debugger can attach: a thread that waits for its answer would never stop for one.
+    ///
+    /// @return their numbers on the real machine, the one with the most memory first
+    public List<Integer> stopForDebugger() {
+        List<LinuxProcess> alive = new ArrayList<>(processes.alive());
+        alive.forEach(process -> process.threads.values().forEach(handover::stopBeforeCall));
+        alive.sort(Comparator.comparingLong(LinuxProcess::residentBytes).reversed());
+        return alive.stream().map(process -> process.hostPid).toList();
     }
 
     /// Whether all its processes have ended.
