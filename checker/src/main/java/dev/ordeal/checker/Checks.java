@@ -26,7 +26,8 @@ final class Checks {
 
     Optional<Check> named(String name) {
         return switch (name) {
-            case QueueDelivery.NAME -> data(name, QueueDelivery::new);
+            case QueueDelivery.NAME, QueueDelivery.AT_LEAST_ONCE ->
+                    data(name, (history, budget) -> new QueueDelivery(name, history, budget));
             case LockHolders.NAME -> data(name, LockHolders::new);
             case BankTotals.NAME -> data(name, BankTotals::new);
             case EventualSet.NAME -> data(name, EventualSet::new);
@@ -35,6 +36,9 @@ final class Checks {
                     one(name, (run, budget) -> NodeChecks.commit(run, committed(run), budget));
             case NodeChecks.ELECTION -> one(name, NodeChecks::election);
             case Progress.NAME -> one(name, (run, budget) -> Progress.check(run));
+            case OperationProgress.NAME ->
+                    one(name, (run, budget) -> new OperationProgress(run).check());
+            case TestCommands.NAME -> one(name, (run, budget) -> TestCommands.check(run.history()));
             case RepeatedAnswers.NAME ->
                     one(name, (run, budget) -> RepeatedAnswers.check(run.history()));
             case NodeFailures.NAME -> one(name, (run, budget) -> NodeFailures.check(run.history()));

@@ -59,7 +59,7 @@ public final class Judge {
         return switch (finding.check()) {
             case Assumptions.NAME, RecordCheck.NAME -> 0;
             case NodeFailures.NAME -> finding.verdict() instanceof Verdict.Violated ? 1 : 2;
-            case Progress.NAME -> 3;
+            case Progress.NAME, OperationProgress.NAME -> 3;
             default -> 2;
         };
     }

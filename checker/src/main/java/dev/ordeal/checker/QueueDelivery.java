@@ -18,13 +18,19 @@ import java.util.TreeMap;
 final class QueueDelivery extends DataRules {
     static final String NAME = "queue";
 
+    /// The same check for a queue that may deliver an element again.
+    static final String AT_LEAST_ONCE = "queue at-least-once";
+
     /// The rules that are broken if elements are missing and nothing else is wrong.
     static final List<Rule> ONLY_LOST = Rule.of(Rule.Kind.DATA, List.of("lost element"));
 
     private static final int BYTES_AN_OPERATION = 120;
 
-    QueueDelivery(History history, Budget budget) {
-        super(NAME, history, budget);
+    private final boolean mayRepeat;
+
+    QueueDelivery(String name, History history, Budget budget) {
+        super(name, history, budget);
+        mayRepeat = name.equals(AT_LEAST_ONCE);
     }
 
     private static final class Queue {
@@ -58,7 +64,9 @@ final class QueueDelivery extends DataRules {
         if (acknowledged == 0) {
             open("no enqueue was acknowledged, so there is nothing to lose");
         }
-        String valid = "%s acknowledged elements were each delivered once".formatted(acknowledged);
+        String valid =
+                "%s acknowledged elements were each delivered %s"
+                        .formatted(acknowledged, mayRepeat ? "at least once" : "once");
         return finding(valid, Map.of("acknowledged", acknowledged));
     }
 
@@ -84,7 +92,11 @@ final class QueueDelivery extends DataRules {
             queue.empty = i;
         } else {
             Integer other = queue.dequeueOf.putIfAbsent(element, i);
-            if (other != null) {
+            if (other != null && mayRepeat) {
+                // The one that returned first must not have come before the enqueue.
+                queue.dequeueOf.put(
+                        element, history.returnRank(i) < history.returnRank(other) ? i : other);
+            } else if (other != null) {
                 broken("element twice: %s got what %s had got", the(i), the(other));
             }
         }

@@ -36,7 +36,7 @@ record RecordCheck(RecordState state, boolean cut, Optional<String> failure) {
 
     /// Whether a check belongs to the verdict. Progress needs the end of the history.
     boolean applies(String check) {
-        return !cut || !check.equals(Progress.NAME);
+        return !cut || !List.of(Progress.NAME, OperationProgress.NAME).contains(check);
     }
 
     Finding finding() {

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 final class QueueDeliveryTest {
     private static Verdict check(String script) {
-        return new QueueDelivery(Script.history(script), Bounds.defaults().start())
+        return new QueueDelivery(
+                        QueueDelivery.NAME, Script.history(script), Bounds.defaults().start())
                 .check()
                 .verdict();
     }
@@ -106,7 +107,9 @@ final class QueueDeliveryTest {
         int violated = 0;
         for (int seed = 0; seed < 3_000; seed++) {
             History history = random(new SplittableRandom(seed));
-            if (new QueueDelivery(history, Bounds.defaults().start()).check().verdict()
+            if (new QueueDelivery(QueueDelivery.NAME, history, Bounds.defaults().start())
+                            .check()
+                            .verdict()
                     instanceof Verdict.Violated broken) {
                 violated++;
                 assertThat(

@@ -91,6 +91,11 @@ public final class History {
                 doubts.after(other -> other.withClockSkew(nanos)));
     }
 
+    /// The same without the notes on how it was read.
+    public History withoutNotes() {
+        return new History(columns, List.of(), invokeRank, returnRank, doubts);
+    }
+
     /// The same with one more note.
     History noted(String note) {
         List<String> all = new ArrayList<>(notes);
@@ -314,5 +319,14 @@ public final class History {
     /// Kinds of operation, nodes and errors by number.
     public Values names() {
         return columns.names;
+    }
+
+    /// When the run entered a phase; [Long#MAX_VALUE] if it never did.
+    public long enteredNanos(RunPhase phase) {
+        return nemesis(NemesisEvent.PhaseEntered.class)
+                .filter(entered -> entered.phase() == phase)
+                .mapToLong(NemesisEvent.PhaseEntered::timeNanos)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
     }
 }

@@ -1,0 +1,114 @@
+package dev.ordeal.checker;
+
+import dev.ordeal.checker.commit.NodeFact;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.linear.Descriptions;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Checks that no test command of the user failed. Each is an operation: `ok` if it passed, unknown if it could not tell, and otherwise failed, with
+/// its exit code in the first line of the error, and its output in the others.
+final class TestCommands {
+    static final String NAME = "test commands";
+
+    /// As many as the report for a terminal shows.
+    private static final int LINES = 12;
+
+    /// How test runners begin the line that says most, the best first: pytest, Go, TAP, others.
+    private static final List<Pattern> TELLING =
+            Stream.of(
+                            "^E  ",
+                            "^\\s*(FAILED|--- FAIL|not ok|FAIL)\\b",
+                            "^\\s*[\\w.]*(Error|Exception)\\b.*:")
+                    .map(Pattern::compile)
+                    .toList();
+
+    private TestCommands() {}
+
+    static Finding check(History history) {
+        long loadBegan = history.enteredNanos(RunPhase.LOAD);
+        long loadEnded = history.enteredNanos(RunPhase.HEAL);
+        long finalPhase = history.enteredNanos(RunPhase.FINAL);
+        Map<String, Evidence> firstFailures = new LinkedHashMap<>();
+        boolean hasLoad = false;
+        boolean hasResult = false;
+        int unknown = 0;
+        for (Operation command : history.operations()) {
+            boolean isOfLoad =
+                    command.invokedNanos() >= loadBegan && command.invokedNanos() < loadEnded;
+            hasLoad |= isOfLoad;
+            if (hasFailed(command)) {
+                firstFailures.computeIfAbsent(
+                        command.f(), name -> failure(command, command.returnedNanos() < loadBegan));
+            } else if (command.outcome() != Outcome.OK) {
+                unknown++;
+            } else {
+                hasResult |= isOfLoad || command.invokedNanos() >= finalPhase;
+            }
+        }
+        List<String> open =
+                hasLoad && hasResult
+                        ? List.of()
+                        : List.of(
+                                "no test of the load came to a result: run longer, or with fewer faults");
+        String valid =
+                "%s passed, %s could not tell"
+                        .formatted(Descriptions.many(history.size() - unknown, "command"), unknown);
+        return Finding.of(
+                NAME,
+                List.copyOf(firstFailures.values()),
+                open,
+                valid,
+                Rule.of(Rule.Kind.DATA, firstFailures.keySet()),
+                Map.of());
+    }
+
+    static boolean hasFailed(Operation command) {
+        return command.outcome() == Outcome.FAILED
+                && String.valueOf(command.error()).startsWith("exit code ");
+    }
+
+    private static Evidence failure(Operation command, boolean isBeforeLoad) {
+        List<String> error = String.valueOf(command.error()).lines().toList();
+        List<String> lines =
+                error.stream()
+                        .skip(1)
+                        .filter(line -> !line.isBlank())
+                        .map(line -> line.replace("\t", "    "))
+                        .toList();
+        int telling =
+                TELLING.stream()
+                        .flatMapToInt(pattern ->
+                                IntStream.range(0, lines.size())
+                                        .filter(i -> pattern.matcher(lines.get(i)).find()))
+                        .findFirst()
+                        .orElse(lines.size() - 1);
+        String reason =
+                lines.isEmpty()
+                        ? "it printed nothing"
+                        : lines.get(telling).replaceFirst("^E  ", "").strip();
+        String sentence =
+                "the test command \"%s\" failed%s with %s: %s"
+                        .formatted(
+                                command.f(),
+                                isBeforeLoad ? " before any fault" : "",
+                                error.getFirst(),
+                                reason);
+        int skipped = Math.max(0, Math.min(telling - LINES / 2, lines.size() - LINES));
+        List<NodeFact> output =
+                lines.stream()
+                        .skip(skipped)
+                        .limit(LINES)
+                        .map(line -> NodeFact.logLine("tests", line))
+                        .toList();
+        return new Evidence(
+                command.f(), sentence, List.of(command.index()), output, List.of(), List.of());
+    }
+}

@@ -1,0 +1,131 @@
+package dev.ordeal.checker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.HistoryInMemory;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.history.RunPhase;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The checks of described operations, of test commands, and of queues that deliver again.
+final class ApplicationChecksTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final HistoryInMemory log = new HistoryInMemory();
+    private long now;
+
+    private void enter(RunPhase phase) {
+        log.nemesis(new NemesisEvent.PhaseEntered(++now, phase));
+    }
+
+    /// Each takes a second, and has a process of its own.
+    private long invoke(String f, String key, Result argument) {
+        now += SECOND;
+        log.invoke(now, now, f, key, argument, "api", null, 0);
+        return now++;
+    }
+
+    private void ok(String f, String key) {
+        ok(f, key, new Result.Unknown(), new Result.Unknown());
+    }
+
+    private void ok(String f, String key, Result argument, Result seen) {
+        long process = invoke(f, key, argument);
+        log.ok(now, process, f, key, seen, History.NO_VERSION);
+    }
+
+    private void fails(String f, String error, int times) {
+        for (int i = 0; i < times; i++) {
+            long process = invoke(f, "k1", new Result.Unknown());
+            log.fail(now, process, f, "k1", error);
+        }
+    }
+
+    private Verdict verdict(String check) {
+        RunRecord run =
+                new RunRecord(
+                        log.history(),
+                        List.of(),
+                        List.of(check),
+                        new Expectations(List.of(), 1, 0, 4 * SECOND));
+        return new Judge().check(check, run, Bounds.defaults()).verdict();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "order, HTTP 503, 5, violated",
+        "order, HTTP 503, 1, undecided",
+        "order, HTTP 409, 5, undecided",
+        "order, mismatch, 1, valid",
+        "never-worked, HTTP 503, 5, undecided"
+    })
+    void eachKindMustBeAnsweredAfterHealing(String f, String error, int times, String verdict) {
+        ok("order", "k1");
+        enter(RunPhase.HEAL);
+        ok("browse", "k1");
+        fails(f, error, times);
+        assertThat(verdict(OperationProgress.NAME).label()).isEqualTo(verdict);
+    }
+
+    @Test
+    void aKeyThatWasNotReadAtTheEndIsNotValid() {
+        enter(RunPhase.HEAL);
+        enter(RunPhase.FINAL);
+        ok("ledger", "k2");
+        fails("ledger", "HTTP 500", 5);
+        assertThat(verdict(OperationProgress.NAME))
+                .isEqualTo(
+                        new Verdict.Undecided(
+                                "\"ledger of k1\" did not succeed after healing, in 5 attempts: HTTP 500"));
+    }
+
+    @Test
+    void aFailedTestIsAViolationWithItsOutput() {
+        enter(RunPhase.LOAD);
+        ok("load", "k1");
+        fails("load", "exit code 1\n.F\nE   assert 5 == 10\n1 failed", 2);
+        Verdict.Violated violated = (Verdict.Violated) verdict(TestCommands.NAME);
+        assertThat(violated.sentence())
+                .isEqualTo("the test command \"load\" failed with exit code 1: assert 5 == 10");
+        assertThat(violated.evidence())
+                .singleElement()
+                .satisfies(piece -> {
+                    assertThat(piece.operations()).containsExactly(1);
+                    assertThat(piece.nodeFacts()).hasSize(3);
+                });
+    }
+
+    @Test
+    void testsThatPassOnlyOutsideOfTheLoadProveNothing() {
+        ok("load", "k1");
+        enter(RunPhase.LOAD);
+        long process = invoke("load", "k1", new Result.Unknown());
+        log.info(now, process, "load", "k1", "exit code 75");
+        enter(RunPhase.HEAL);
+        ok("load", "k1");
+        assertThat(verdict(TestCommands.NAME)).isInstanceOf(Verdict.Undecided.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a b a, 2 acknowledged elements were each delivered at least once",
+        "a a, lost element",
+        "a b c, unexpected element"
+    })
+    void aQueueMayDeliverAgainButLosesNothing(String delivered, String sentence) {
+        List.of("a", "b")
+                .forEach(element ->
+                        ok("enqueue", "q", new Result.Value(element), new Result.Unknown()));
+        List.of(delivered.split(" "))
+                .forEach(element ->
+                        ok("dequeue", "q", new Result.Unknown(), new Result.Value(element)));
+        ok("dequeue", "q", new Result.Unknown(), new Result.Value(null));
+        assertThat(verdict(QueueDelivery.AT_LEAST_ONCE).sentence()).startsWith(sentence);
+    }
+}
