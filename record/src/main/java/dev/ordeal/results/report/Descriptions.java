@@ -114,6 +114,13 @@ public final class Descriptions {
     static String outcome(Operation operation) {
         String error = operation.error();
         String outcome = operation.outcome().name().toLowerCase(Locale.ROOT);
-        return error == null ? outcome : outcome + ": " + cut(Printable.line(error), MAX_VALUE);
+        return error == null
+                ? outcome
+                : outcome + ": " + cut(Printable.line(firstLine(error)), MAX_VALUE);
+    }
+
+    /// The error of a test command goes on with its output.
+    static String firstLine(String error) {
+        return error.startsWith("exit code ") ? error.lines().findFirst().orElseThrow() : error;
     }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.results.report;
 
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.Operation;
 import java.util.Comparator;
@@ -16,6 +17,9 @@ final class FirstViolation {
 
     /// When it was visible.
     final long atNanos;
+
+    /// False if the evidence names nothing that has a time, so that [#atNanos] is only the end of the run.
+    final boolean hasMoment;
 
     /// The operations of its evidence.
     final List<Operation> operations;
@@ -44,6 +48,11 @@ final class FirstViolation {
                         .map(run.history()::operation)
                         .toList();
         nodeFacts = evidence.stream().flatMap(piece -> piece.nodeFacts().stream()).toList();
+        hasMoment =
+                !operations.isEmpty()
+                        || !nodeFacts.isEmpty()
+                        || findings.getFirst().rules().stream()
+                                .noneMatch(rule -> rule.kind() == Rule.Kind.DATA);
         writers = new Writers(run.history(), findings);
     }
 

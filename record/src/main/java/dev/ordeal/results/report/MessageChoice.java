@@ -68,17 +68,26 @@ final class MessageChoice {
                     message ->
                             !nodes.contains(message.from())
                                     && message.to().equals(operation.node());
-            choose(operation, end(operation), request.and(names(operation)), 1);
+            // The record may lack the header in which an application gets its value.
+            Predicate<String> hasKey = hasWord(operation.key());
+            Predicate<RecordedMessage> fits =
+                    Access.writes(operation).isEmpty()
+                            ? message -> hasKey.test(message.text())
+                            : names(operation);
+            choose(operation, end(operation), request.and(fits), 1);
         }
+        operations.stream()
+                .filter(operation -> !sent(operation).equals(Access.writes(operation)))
+                .forEach(this::chooseLastCall);
         for (Operation operation : operations) {
-            if (!Access.writes(operation).isEmpty()) {
+            if (!sent(operation).isEmpty()) {
                 // A value that travels late, or twice, may do so after the violation.
                 long lastNanos = endNanos + timeoutNanos;
                 choose(operation, lastNanos, ofNodes.and(names(operation)), PER_LINK);
             }
         }
         for (Operation operation : operations) {
-            if (Access.writes(operation).isEmpty()) {
+            if (sent(operation).isEmpty()) {
                 choose(operation, end(operation), ofNodes.and(names(operation)), PER_LINK);
             }
         }
@@ -90,6 +99,27 @@ final class MessageChoice {
         }
     }
 
+    /// An application mostly makes its change with the last call before it answers.
+    private void chooseLastCall(Operation operation) {
+        int first = firstAfter(operation.invokedNanos());
+        for (int place = firstAfter(end(operation)) - 1; place >= first; place--) {
+            RecordedMessage message = messages.get(place);
+            if (message.to().equals(operation.node()) && nodes.contains(message.from())) {
+                chosen.add(place);
+                choosePartner(place);
+                return;
+            }
+        }
+    }
+
+    /// What an operation writes; for one of an application, its unique value.
+    private static List<Access> sent(Operation operation) {
+        List<Access> writes = Access.writes(operation);
+        return writes.isEmpty() && operation.argument() instanceof String value
+                ? List.of(new Access(operation.key(), value, false))
+                : writes;
+    }
+
     private long end(Operation operation) {
         return operation.returnedNanos() == Operation.NEVER
                 ? operation.invokedNanos() + timeoutNanos
@@ -99,7 +129,7 @@ final class MessageChoice {
     /// Whether a message has the key of the operation, and a value that it writes, if it writes any.
     private static Predicate<RecordedMessage> names(Operation operation) {
         List<Predicate<String>> ways = new ArrayList<>();
-        for (Access write : Access.writes(operation)) {
+        for (Access write : sent(operation)) {
             ways.add(hasWord(write.key()).and(hasWord(write.value())));
         }
         if (ways.isEmpty()) {

@@ -175,7 +175,7 @@ final class PageData {
                             o.returnedNanos() == Operation.NEVER
                                     ? -1 - (lanes.goesOn(i) - o.invokedNanos())
                                     : o.returnedNanos() - o.invokedNanos(),
-                            string(o.error()),
+                            string(o.error() == null ? null : Descriptions.firstLine(o.error())),
                             after.map(States.After::place).orElse(0),
                             string(after.map(States.After::state).orElse(null)));
             int column = 0;

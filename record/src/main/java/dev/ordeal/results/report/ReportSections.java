@@ -46,7 +46,9 @@ final class ReportSections {
                             "facts",
                             "The run",
                             false,
-                            run -> run.facts().map(ReportSections::spec)),
+                            run ->
+                                    run.facts()
+                                            .map(facts -> spec(facts, run.commandForProcesses()))),
                     new Ours("events", "What the nodes recorded", false, ReportSections::events),
                     new Ours("text", "As text", false, run -> Optional.of(run.text())));
 
@@ -171,7 +173,7 @@ final class ReportSections {
     }
 
     /// The specification of the run, and the command that repeats it.
-    private static Map<String, Object> spec(RunFacts run) {
+    private static Map<String, Object> spec(RunFacts run, Optional<String> forProcesses) {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("Workload", run.workload() + ", " + Descriptions.plural(run.keys(), "key"));
         String cluster =
@@ -190,8 +192,8 @@ final class ReportSections {
         facts.put("Faults asked for", faults.isEmpty() ? "none" : faults);
         facts.put("Seed", Long.toString(run.seed()));
         facts.put("Planted bug", run.bug() == null ? "none" : run.bug());
-        run.commandForProcesses()
-                .ifPresent(command -> facts.put("With real processes", "not tried: " + command));
+        forProcesses.ifPresent(
+                command -> facts.put("With real processes", "not tried: " + command));
         facts.put("Checks", String.join(", ", run.checks()));
         facts.put("Started at", run.startedAt());
         Runtime here = Runtime.getRuntime();

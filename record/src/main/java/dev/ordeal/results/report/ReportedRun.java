@@ -110,7 +110,7 @@ public final class ReportedRun {
 
     /// About so many messages around the violation; empty if the record has none.
     Optional<MessageDiagram> diagram(int messagesShown) {
-        return facts == null || violation == null
+        return facts == null || violation == null || !violation.hasMoment
                 ? Optional.empty()
                 : MessageDiagram.of(facts, this, violation, messagesShown);
     }
@@ -125,6 +125,13 @@ public final class ReportedRun {
     /// A sentence for each value that a piece of evidence reads, and whose writer it lacks.
     List<String> otherWriters(Evidence piece) {
         return violation == null ? List.of() : violation.writers.beside(piece);
+    }
+
+    /// The command for the same plan with real processes. Named services have none, because they need host names.
+    Optional<String> commandForProcesses() {
+        String node = history.size() == 0 ? null : history.operation(0).node();
+        return facts().flatMap(RunFacts::commandForProcesses)
+                .filter(command -> node == null || node.matches("n\\d+"));
     }
 
     RecordedMessages messages() {

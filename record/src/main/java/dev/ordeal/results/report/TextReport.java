@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +81,7 @@ public final class TextReport {
         report.checks(judgement);
         report.strikes(run.timeline.strikes(), verdict);
         report.figures(run.figures, run.timeline.okPerSecond(run.history()));
-        run.facts().ifPresent(facts -> report.commands(facts, verdict));
+        run.facts().ifPresent(facts -> report.commands(facts, verdict, run.commandForProcesses()));
         return report.print();
     }
 
@@ -360,10 +361,10 @@ public final class TextReport {
         return cells;
     }
 
-    private void commands(RunFacts facts, Verdict verdict) {
+    private void commands(RunFacts facts, Verdict verdict, Optional<String> forProcesses) {
         line("\nTo repeat the plan of this run:\n  " + Printable.line(facts.command()));
         if (verdict instanceof Verdict.Violated) {
-            facts.commandForProcesses()
+            forProcesses
                     .map(Printable::line)
                     .ifPresent(it -> line("With real processes, which was not tried:\n  " + it));
         }

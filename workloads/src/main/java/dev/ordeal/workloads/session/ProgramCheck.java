@@ -9,23 +9,29 @@ import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.nemesis.cluster.OutputTail;
 import dev.ordeal.nemesis.process.ChildProcesses;
 import dev.ordeal.nemesis.system.CheckProgram;
+import dev.ordeal.nemesis.system.Shell;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
-/// A check that a program of the user decides: exit code 0 is valid, 1 violated, 2 undecided, and the last line that it prints is the
-/// sentence. Interpreters also end with 1 when a program fails, but they say why on standard error; such an end decides nothing.
+/// A check that a program of the user decides: exit code 0 is valid, 1 violated, 2 undecided, and what it prints [says why][CheckOutput]. Interpreters also
+/// end with 1 when a program crashes, but they say why on standard error; such an end decides nothing.
 record ProgramCheck(CheckProgram program, Path history) implements Check {
-    /// After the end of the program, for what its own children still print.
-    private static final Duration REST = Duration.ofSeconds(1);
+    /// The line that says why a program crashed. Node.js and Java print others after it.
+    private static final Pattern CAUSE = Pattern.compile("^(\\S*(Error|Exception)\\b|panic:)");
 
     @Override
     public String name() {
@@ -34,25 +40,32 @@ record ProgramCheck(CheckProgram program, Path history) implements Check {
 
     @Override
     public Finding check(RunRecord record, Bounds bounds) {
-        Verdict verdict = verdict(bounds.time());
-        boolean violated = verdict instanceof Verdict.Violated;
-        List<Rule> rules = violated ? List.of(new Rule(Rule.Kind.DATA, name())) : List.of();
+        Verdict verdict = verdict(record.history(), bounds.time());
+        List<Evidence> evidence =
+                verdict instanceof Verdict.Violated violated ? violated.evidence() : List.of();
+        List<Rule> rules =
+                evidence.stream()
+                        .map(piece -> new Rule(Rule.Kind.DATA, piece.kind()))
+                        .distinct()
+                        .toList();
         return new Finding(name(), verdict, rules, Map.of());
     }
 
-    private Verdict verdict(Duration limit) {
+    private Verdict verdict(History operations, Duration limit) {
         String[] command = program.command().toArray(String[]::new);
         ProcessBuilder builder = new ProcessBuilder(command).directory(program.folder().toFile());
         builder.command().add(history.toAbsolutePath().toString());
         builder.redirectInput(new File("/dev/null"));
         try (ChildProcesses children = ChildProcesses.open()) {
             Process process = children.start(builder);
-            LastLine printed = new LastLine(process.getInputStream());
-            LastLine complaint = new LastLine(process.getErrorStream());
+            Drained output = new Drained(process.getInputStream());
+            Drained errors = new Drained(process.getErrorStream());
             if (!process.waitFor(limit.toMillis(), MILLISECONDS)) {
                 return undecided("took longer than " + limit.toSeconds() + " s");
             }
-            return verdict(process.exitValue(), printed.await(), complaint.await());
+            return verdict(
+                    new Shell.Exit(process.exitValue(), output.await(), errors.await()),
+                    operations);
         } catch (IOException e) {
             return undecided("cannot be started: " + e.getMessage());
         } catch (InterruptedException e) {
@@ -61,23 +74,53 @@ record ProgramCheck(CheckProgram program, Path history) implements Check {
         }
     }
 
-    private Verdict verdict(int exitCode, String printed, String complaint) {
-        String sentence = printed.isEmpty() ? "" : name() + ": " + printed;
-        if (exitCode == 0) {
-            return new Verdict.Valid(printed.isEmpty() ? name() + " holds" : sentence);
+    private Verdict verdict(Shell.Exit exit, History operations) throws IOException {
+        String log = log(exit);
+        CheckOutput output = new CheckOutput(name(), exit.output());
+        Optional<String> sentence = output.sentence();
+        if (exit.code() == 0) {
+            return output.namesOperations()
+                    ? undecided(
+                            "named the operations of a violation, but ended with exit code 0 and not 1")
+                    : new Verdict.Valid(sentence.orElse(name() + " holds"));
         }
-        if (exitCode == 1 && !printed.isEmpty() && complaint.isEmpty()) {
-            Evidence evidence = new Evidence(name(), sentence, List.of());
-            return new Verdict.Violated(sentence, List.of(evidence));
+        if (exit.code() == 1
+                && sentence.isPresent()
+                && (exit.errors().isBlank() || output.namesOperations())) {
+            List<Evidence> evidence = output.evidence(history, operations);
+            return new Verdict.Violated(evidence.getFirst().sentence(), evidence);
         }
-        if (exitCode == 2 && !printed.isEmpty()) {
-            return new Verdict.Undecided(sentence);
+        if (exit.code() == 2 && sentence.isPresent()) {
+            return new Verdict.Undecided(sentence.get());
         }
-        String why = complaint.isEmpty() ? "it printed no sentence" : complaint;
-        String rule = "; a violation has a sentence, and nothing on standard error";
+        String rule =
+                exit.code() == 1 && sentence.isPresent()
+                        ? "; a violation has nothing on standard error"
+                        : "";
         return undecided(
-                "ended with exit code %s: %s%s"
-                        .formatted(exitCode, why, exitCode == 1 ? rule : ""));
+                "crashed: it ended with exit code %s: %.1000s%s%s"
+                        .formatted(exit.code(), cause(exit.errors()), rule, log));
+    }
+
+    private static String cause(String errors) {
+        List<String> lines = errors.lines().filter(line -> !line.isBlank()).toList().reversed();
+        return lines.stream()
+                .filter(CAUSE.asPredicate())
+                .findFirst()
+                .or(() -> lines.stream().findFirst())
+                .orElse("it printed no sentence")
+                .strip();
+    }
+
+    /// Keeps what the program has printed, and returns the words that say where.
+    private String log(Shell.Exit exit) {
+        Path file = history.resolveSibling("check-" + name() + ".log");
+        try {
+            Files.write(file, (exit.output() + exit.errors()).getBytes(StandardCharsets.UTF_8));
+            return " (see " + file + ")";
+        } catch (IOException e) {
+            return ""; // A record that is read-only can be judged too.
+        }
     }
 
     private Verdict undecided(String what) {
@@ -86,15 +129,15 @@ record ProgramCheck(CheckProgram program, Path history) implements Check {
                         .formatted(name(), String.join(" ", program.command()), what));
     }
 
-    /// Reads a stream to its end, so that the program never waits, and keeps the last line that is not blank.
-    private static final class LastLine {
-        private static final int MOST = 1_000;
+    /// Reads a stream to its end, so that the program never waits.
+    private static final class Drained {
+        /// After the end of the program, for what its own children still print.
+        private static final Duration REST = Duration.ofSeconds(1);
 
         private final Thread reader;
-        private final StringBuilder line = new StringBuilder();
-        private volatile String last = "";
+        private final OutputTail tail = new OutputTail();
 
-        LastLine(InputStream stream) {
+        Drained(InputStream stream) {
             reader = Thread.ofPlatform().daemon().name("check-output").start(() -> read(stream));
         }
 
@@ -102,32 +145,20 @@ record ProgramCheck(CheckProgram program, Path history) implements Check {
             try (var text = new InputStreamReader(stream, StandardCharsets.UTF_8)) {
                 char[] some = new char[8_192];
                 for (int read = text.read(some); read >= 0; read = text.read(some)) {
-                    for (int i = 0; i < read; i++) {
-                        take(some[i]);
+                    synchronized (tail) {
+                        tail.add(new String(some, 0, read));
                     }
                 }
             } catch (IOException e) {
                 // The program was killed.
             }
-            take('\n');
-        }
-
-        private void take(char next) {
-            if (next != '\n') {
-                if (line.length() < MOST) {
-                    line.append(next);
-                }
-                return;
-            }
-            if (!line.toString().isBlank()) {
-                last = line.toString().strip();
-            }
-            line.setLength(0);
         }
 
         String await() throws InterruptedException {
             reader.join(REST);
-            return last;
+            synchronized (tail) {
+                return tail.toString();
+            }
         }
     }
 }

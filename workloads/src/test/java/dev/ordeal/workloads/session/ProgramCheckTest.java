@@ -3,11 +3,13 @@ package dev.ordeal.workloads.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.Check;
+import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.RunDirectory;
 import java.io.IOException;
@@ -130,5 +132,49 @@ final class ProgramCheckTest {
                         assertThat(judged(check, LONG).sentence())
                                 .contains("is a program of another user or machine"));
         assertThat(folder.resolve("here")).doesNotExist();
+    }
+
+    @Test
+    void aCheckNamesOperationsByEitherOfTheirLines() throws IOException {
+        try (HistoryWriter history = new HistoryWriter(run.history())) {
+            history.invoke(1, 0, "order", "k1", "api-1", null);
+            history.invoke(2, 1, "order", "k1", "api-2", null);
+            history.info(3, 1, "order", "k1", "late");
+            history.ok(4, 0, "order", "k1");
+            history.invoke(5, 0, "order", "k1", "api-1", null);
+        }
+        Files.writeString(
+                folder.resolve("found"),
+                """
+                {"sentence": "sold twice", "kind": "twice", "operations": [3, 4]}
+                {"sentence": "lost", "operations": [2, 99]}
+                """);
+        RunRecord record =
+                new RunRecord(
+                        Histories.readWritten(run.history()),
+                        List.of(),
+                        List.of("stock"),
+                        Expectations.none());
+        Check check =
+                new ProgramCheck(program("cat found; echo deprecated >&2; exit 1"), run.history());
+        assertThat(((Verdict.Violated) check.check(record, Bounds.defaults()).verdict()).evidence())
+                .containsExactly(
+                        new Evidence("twice", "stock: sold twice", List.of(0, 2)),
+                        new Evidence(
+                                "stock",
+                                "stock: lost (no line of an operation has the index 99)",
+                                List.of(1)));
+        assertThat(judged("cat found")).isInstanceOf(Verdict.Undecided.class);
+    }
+
+    @Test
+    void aCrashIsCalledThatAndHasALog() {
+        Path log = run.path().resolve("check-stock.log");
+        assertThat(
+                        judged(
+                                        "printf 'TypeError: x\\n  at check.js:3\\nNode.js v20\\n' >&2; exit 1")
+                                .sentence())
+                .endsWith("crashed: it ended with exit code 1: TypeError: x (see " + log + ")");
+        assertThat(log).content().contains("at check.js:3");
     }
 }

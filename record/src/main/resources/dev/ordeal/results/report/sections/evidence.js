@@ -14,12 +14,14 @@
       const heading = el("h3", {}, badge(finding.state), el("span", {}, finding.check + (evidence.length > 1 ? " · evidence " + one.number : "")));
       // The banner has the same text.
       const said = one.number === 1 && document.getElementById("sentence").textContent.startsWith(one.sentence);
-      const sentence = said ? null : el("p", { class: "sentence" }, one.sentence);
+      const bare = !one.core.length && !one.facts.length;
+      const sentence = said && !bare ? null : el("p", { class: "sentence" }, one.sentence);
       // One piece of evidence is enough, so the others of the same check are folded.
       const first = one === finding.evidence[0];
       const block = first ? el("div", { class: "case" }, heading, sentence) : el("details", { class: "case" }, el("summary", {}, heading, sentence));
       if (!first) block.addEventListener("toggle", () => { for (const draw of pictures) draw(); });
       body.append(block);
+      if (bare && finding.state === "violated") block.append(el("p", { class: "hint" }, "This check names no operations, so there is no picture. A check of your own can name them: see docs/reference/your-checks.md."));
       if (one.steps.length) block.append(cycle(one));
       if (one.core.length) block.append(picture(one), operationsInvolved(one));
       if (one.operationsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.operationsLeftOut, "operation") + " more, all in verdict.json"));
