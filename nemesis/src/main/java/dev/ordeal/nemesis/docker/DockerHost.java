@@ -11,6 +11,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
+import com.github.dockerjava.api.model.AccessMode;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.ContainerNetwork;
@@ -38,6 +39,7 @@ import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
 import java.io.IOException;
@@ -103,6 +105,7 @@ final class DockerHost extends PublishedHost<String> {
 
     private @Nullable DockerClient engine;
     private @Nullable Watchdog watchdog;
+    private @Nullable String clientContainer;
     private volatile @Nullable Site site;
     private volatile Set<Link> cut = Set.of();
     private volatile boolean closed;
@@ -293,11 +296,13 @@ final class DockerHost extends PublishedHost<String> {
         List<PortBinding> ports =
                 services.of(node).ports().stream().map(port -> published(node, port)).toList();
         HostConfig host =
-                HostConfig.newHostConfig()
+                hostConfig(
+                                List.of(
+                                        new Bind(
+                                                directory(node).toString(),
+                                                new Volume(INSIDE.toString()))))
                         .withNetworkMode(here.clients)
                         .withPortBindings(ports)
-                        .withBinds(
-                                new Bind(directory(node).toString(), new Volume(INSIDE.toString())))
                         .withCapAdd(Capability.NET_ADMIN);
         String container =
                 here.docker
@@ -309,6 +314,7 @@ final class DockerHost extends PublishedHost<String> {
                                 environment.entrySet().stream()
                                         .map(it -> it.getKey() + "=" + it.getValue())
                                         .toList())
+                        .withWorkingDir(userDirectory().isPresent() ? INSIDE.toString() : "")
                         .withEntrypoint("sh", "-c")
                         .withCmd(arguments)
                         .exec()
@@ -322,6 +328,55 @@ final class DockerHost extends PublishedHost<String> {
                 .withContainerNetwork(new ContainerNetwork().withIpamConfig(address))
                 .exec();
         return container;
+    }
+
+    private Optional<Path> userDirectory() {
+        return ((ContainerImage) spec.system()).userDirectory();
+    }
+
+    /// What each container has beside its own mounts: the user's directory, and the names of all nodes.
+    private HostConfig hostConfig(List<Bind> own) {
+        List<Bind> binds = new ArrayList<>(own);
+        userDirectory()
+                .map(Path::toString)
+                .ifPresent(path -> binds.add(new Bind(path, new Volume(path), AccessMode.ro)));
+        List<String> hosts = new ArrayList<>();
+        addresses.forEach((node, ip) -> {
+            hosts.add(node + ":" + ip);
+            services.alias(node).ifPresent(alias -> hosts.add(alias + ":" + ip));
+        });
+        return HostConfig.newHostConfig()
+                .withBinds(binds)
+                .withExtraHosts(hosts.toArray(String[]::new));
+    }
+
+    @Override
+    public Shell shell(NodeId node) {
+        return new DockerShell(site().docker, started(node));
+    }
+
+    /// A container of the same image, which only waits. The engine gives it an address below those of the nodes.
+    @Override
+    public synchronized Shell clientShell() {
+        Site here = site();
+        if (clientContainer == null) {
+            var create =
+                    here.docker
+                            .createContainerCmd(here.image)
+                            .withLabels(belongings.labels())
+                            .withHostConfig(hostConfig(List.of()).withNetworkMode(here.peers))
+                            .withEntrypoint("sleep")
+                            .withCmd("infinity");
+            clientContainer = seenThrough(create::exec).getId();
+            seenThrough(here.docker.startContainerCmd(clientContainer)::exec);
+        }
+        return new DockerShell(here.docker, clientContainer);
+    }
+
+    @Override
+    public Placement seenByCommands(NodeId node) {
+        SortedMap<NodeId, SortedMap<String, Address>> seen = inside(node).addresses();
+        return placement(node, seen, seen.get(node), INSIDE, null);
     }
 
     /// Starts the companions, and the node's program. Ends with it, or with the daemon that it leaves.
@@ -369,12 +424,15 @@ final class DockerHost extends PublishedHost<String> {
     /// Connects from container to container: the first packet uses the link, and the response the opposite one.
     @Override
     public boolean reaches(Link link, Duration timeout) {
+        // A worker has no port, but its kernel refuses a connection.
+        List<Port> ports = services.of(link.to()).ports();
         int port =
-                spec.system().ports().stream()
+                ports.stream()
                         .filter(it -> it.name().equals(TestedSystem.PEER))
                         .findFirst()
-                        .orElse(spec.system().ports().getFirst())
-                        .number();
+                        .or(() -> ports.stream().findFirst())
+                        .map(Port::number)
+                        .orElse(1);
         String connect =
                 String.format(
                         Locale.ROOT,
@@ -382,7 +440,8 @@ final class DockerHost extends PublishedHost<String> {
                         timeout.toMillis() / 1e3,
                         addresses.get(link.to()),
                         port);
-        return execute(link.from(), connect).isEmpty();
+        String failure = execute(link.from(), connect);
+        return failure.isEmpty() || (ports.isEmpty() && failure.contains("refused"));
     }
 
     @Override

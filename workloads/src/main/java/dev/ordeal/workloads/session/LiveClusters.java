@@ -101,7 +101,8 @@ public final class LiveClusters {
                 .filter(kind -> kind != ClusterKind.PROCESS || !system.get().services(1).areNamed())
                 .filter(kind ->
                         kind == ClusterKind.DOCKER
-                                ? system.get() instanceof ContainerImage
+                                ? system.get() instanceof ContainerImage container
+                                        && container.hasImage()
                                 : system.get().whyNotInstalled().isEmpty())
                 .max(Comparator.comparingLong(kind -> possible(kind, system.get(), faults).size()))
                 .orElse(ClusterKind.PROCESS);
