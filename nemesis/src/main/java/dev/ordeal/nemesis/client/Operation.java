@@ -69,10 +69,14 @@ public record Operation(String f, @Nullable String key, @Nullable Object argumen
         if (f.isEmpty()) {
             throw new IllegalArgumentException("an operation without a name");
         }
-        if (argument == null && NEED_ARGUMENT.contains(f)) {
+        if (argument == null && needsArgument(f)) {
             throw new IllegalArgumentException(f + " without a value");
         }
         argument = copy(argument);
+    }
+
+    public static boolean needsArgument(String f) {
+        return NEED_ARGUMENT.contains(f);
     }
 
     /// All integers get the same type, whichever library read them. Not List.copyOf, because a compare-and-set may expect null.

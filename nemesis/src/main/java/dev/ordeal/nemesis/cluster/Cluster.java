@@ -31,6 +31,11 @@ public interface Cluster extends AutoCloseable {
         return nodes();
     }
 
+    /// Whether clients of this node can carry out an operation of this name.
+    default boolean serves(NodeId node, String operation) {
+        return true;
+    }
+
     /// Creates the nodes and waits until each one is ready; a leader is not necessary yet. Called once.
     CompletableFuture<Void> start();
 

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.fault.MembershipChange;
 import dev.ordeal.nemesis.fault.Moment;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
+import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Membership;
@@ -101,6 +102,11 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public boolean serves(NodeId node, String operation) {
+        return spec.system().serves(node, operation);
+    }
+
+    @Override
     public List<NodeId> clientNodes() {
         return nodes.stream().filter(spec.services()::takesClients).toList();
     }
@@ -139,11 +145,16 @@ public final class LiveCluster implements Cluster {
     /// Downloads the program of a system, if it is missing.
     public static void download(TestedSystem system) {
         if (system instanceof Downloaded downloaded) {
-            try {
-                downloaded.download().folder();
-            } catch (IOException e) {
-                throw new ClusterException(String.valueOf(e.getMessage()), e);
-            }
+            fetch(downloaded.download());
+        }
+        system.clientLibraries().forEach(LiveCluster::fetch);
+    }
+
+    private static void fetch(Download download) {
+        try {
+            download.folder();
+        } catch (IOException e) {
+            throw new ClusterException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -172,7 +183,10 @@ public final class LiveCluster implements Cluster {
     /// Lets the system prepare itself, repeatedly, because there may be no leader yet.
     private @Nullable Void prepareSystem() throws InterruptedException {
         StartPatience patience = lives.patience(nodes());
-        List<NodeId> serving = spec.services().clientNodes();
+        List<NodeId> serving =
+                spec.services().clientNodes().stream()
+                        .filter(node -> serves(node, TestedSystem.SETUP))
+                        .toList();
         long untilNanos = Long.MAX_VALUE;
         for (int attempt = 0; ; attempt++) {
             if (untilNanos == Long.MAX_VALUE && nodes().stream().anyMatch(watch::hasEnded)) {

@@ -19,6 +19,12 @@ public record Claims(SortedMap<String, String> levels, SortedSet<String> lacking
     /// For queues: each element is delivered once, in any order.
     public static final String UNORDERED = "unordered";
 
+    /// For queues: each element is delivered, perhaps several times, in any order.
+    public static final String AT_LEAST_ONCE = "at-least-once";
+
+    /// For an [OwnLoad]: what the user's checks and tests demand.
+    public static final String OWN = "own";
+
     public Claims {
         levels = Collections.unmodifiableSortedMap(new TreeMap<>(levels));
         lacking = Collections.unmodifiableSortedSet(new TreeSet<>(lacking));

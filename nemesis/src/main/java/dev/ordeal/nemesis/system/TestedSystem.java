@@ -20,6 +20,9 @@ public interface TestedSystem {
     /// The name of the port for connections between nodes. Only systems with this port can have partitions.
     String PEER = "peer";
 
+    /// What [#prepare] is called among the operations.
+    String SETUP = "setup";
+
     /// The name on the command line: `etcd`.
     String name();
 
@@ -102,6 +105,21 @@ public interface TestedSystem {
     /// The consistency that the system promises for each kind of data: a linearizable register by default. Other kinds are refused.
     default Claims claims() {
         return Claims.linearizable("register");
+    }
+
+    /// The workload of this name, if the system brings it. Its [#claims] then name it too.
+    default Optional<OwnLoad> ownLoad(String workload) {
+        return Optional.empty();
+    }
+
+    /// Whether clients of this node can carry out an operation of this name. Services may differ in that.
+    default boolean serves(NodeId node, String operation) {
+        return true;
+    }
+
+    /// What its clients need in the cache before the cluster starts, such as a JDBC driver.
+    default List<Download> clientLibraries() {
+        return List.of();
     }
 
     /// Further checks of each run, which the user has written.

@@ -18,7 +18,10 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// A connection to a server of HTTP/1.1 that carries one request at a time, on the caller's thread. The JDK's client hands each
 /// request from thread to thread, which takes a sixth of a run of etcd in virtual time.
@@ -57,19 +60,40 @@ final class HttpConnection implements AutoCloseable {
     /// @param json the body; empty: there is none
     /// @throws HttpTimeoutException after the deadline, here or when the body is read
     Response ask(String method, String path, byte[] json, long deadlineNanos) throws IOException {
+        Map<String, String> headers =
+                json.length == 0 ? Map.of() : Map.of("Content-Type", "application/json");
+        return ask(method, path, headers, json, deadlineNanos);
+    }
+
+    /// The same with any body. `Host` and `Content-Length` are added.
+    Response ask(
+            String method,
+            String path,
+            Map<String, String> headers,
+            byte[] body,
+            long deadlineNanos)
+            throws IOException {
         this.deadlineNanos = deadlineNanos;
-        String head = method + " " + path + " HTTP/1.1\r\nHost: " + server + "\r\n";
-        if (json.length > 0) {
-            head += "Content-Type: application/json\r\nContent-Length: " + json.length + "\r\n";
+        StringBuilder head = new StringBuilder(method + " " + path + " HTTP/1.1\r\n");
+        if (headers.keySet().stream().noneMatch("Host"::equalsIgnoreCase)) {
+            head.append("Host: " + server + "\r\n");
+        }
+        headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
+        if (body.length > 0 || List.of("POST", "PUT", "PATCH").contains(method)) {
+            head.append("Content-Length: " + body.length + "\r\n");
         }
         byte[] headBytes = (head + "\r\n").getBytes(UTF_8);
-        ByteBuffer request = ByteBuffer.allocate(headBytes.length + json.length);
-        channel.write(request.put(headBytes).put(json).flip());
+        ByteBuffer request = ByteBuffer.allocate(headBytes.length + body.length);
+        channel.write(request.put(headBytes).put(body).flip());
         while (request.hasRemaining()) {
             await(SelectionKey.OP_WRITE);
             channel.write(request);
         }
-        return new Response();
+        Response response;
+        do {
+            response = new Response(method.equals("HEAD"));
+        } while (response.status / 100 == 1);
+        return response;
     }
 
     /// Whether the server has left this idle connection open. A request on a closed one would have an unknown outcome.
@@ -152,21 +176,24 @@ final class HttpConnection implements AutoCloseable {
         private static final long UNTIL_CLOSED = Long.MAX_VALUE;
 
         final int status;
+        final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         private boolean isLast;
         private boolean hasMoreChunks;
 
         /// Of the body, or of its current chunk.
         private long bytesLeft = UNTIL_CLOSED;
 
-        private Response() throws IOException {
+        private Response(boolean hasOnlyHead) throws IOException {
             String first = nextLine();
             String[] words = first.split(" ", 3);
             status = (int) number(words.length < 2 ? first : words[1], 10);
             isLast = !words[0].equals("HTTP/1.1");
             for (String line = nextLine(); !line.isEmpty(); line = nextLine()) {
-                header(line.toLowerCase(Locale.ROOT));
+                header(line);
             }
-            if (hasMoreChunks || status == 204) {
+            boolean isEmpty = hasOnlyHead || status == 204 || status == 304;
+            hasMoreChunks &= !isEmpty;
+            if (hasMoreChunks || isEmpty) {
                 bytesLeft = 0;
             }
             isLast |= bytesLeft == UNTIL_CLOSED;
@@ -174,8 +201,10 @@ final class HttpConnection implements AutoCloseable {
 
         private void header(String line) throws IOException {
             int colon = line.indexOf(':');
-            String value = line.substring(colon + 1);
-            switch (line.substring(0, Math.max(colon, 0))) {
+            String name = line.substring(0, Math.max(colon, 0));
+            headers.put(name, line.substring(colon + 1).strip());
+            String value = line.substring(colon + 1).toLowerCase(Locale.ROOT);
+            switch (name.toLowerCase(Locale.ROOT)) {
                 case "content-length" -> bytesLeft = number(value, 10);
                 case "transfer-encoding" -> hasMoreChunks = value.contains("chunked");
                 case "connection" -> isLast |= value.contains("close");

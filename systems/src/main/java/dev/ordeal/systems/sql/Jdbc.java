@@ -38,6 +38,11 @@ public final class Jdbc {
         Properties properties = new Properties();
         properties.setProperty("user", user);
         properties.setProperty("connectTimeout", timeout);
+        return connect(jar, driver, url, properties);
+    }
+
+    public static Connection connect(Path jar, String driver, String url, Properties properties)
+            throws SQLException {
         Connection connection =
                 LOADED.get().computeIfAbsent(jar, it -> load(it, driver)).connect(url, properties);
         if (connection == null) {
@@ -91,5 +96,20 @@ public final class Jdbc {
         } catch (MalformedURLException | ReflectiveOperationException e) {
             throw new IllegalStateException(jar + " has no driver " + name, e);
         }
+    }
+
+    /// The values of SQLSTATE that say that the transaction was rolled back. 40003 is not among them, because it leaves open whether a
+    /// statement was completed.
+    private static final Set<String> ROLLED_BACK = Set.of("40000", "40001", "40002", "40P01");
+
+    /// Whether the database says that it has rolled the transaction back. After a commit, every other error leaves the outcome unknown.
+    public static boolean isRolledBack(SQLException e) {
+        return e.getSQLState() != null && ROLLED_BACK.contains(e.getSQLState());
+    }
+
+    /// A connection that waits for longer is broken.
+    public static void waitUntil(Connection connection, long deadline) throws SQLException {
+        long millis = (deadline - System.nanoTime()) / 1_000_000;
+        connection.setNetworkTimeout(Runnable::run, Math.max(1, Math.toIntExact(millis)));
     }
 }

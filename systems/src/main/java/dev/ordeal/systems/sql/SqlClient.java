@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -45,28 +44,13 @@ final class SqlClient implements Client {
     private final Connection connection;
     private final SqlSystem database;
 
-    /// The values of SQLSTATE that say that the transaction was rolled back. 40003 is not among them, because it leaves open whether a
-    /// statement was completed.
-    private static final Set<String> ROLLED_BACK = Set.of("40000", "40001", "40002", "40P01");
-
-    /// Whether the database says that it has rolled the transaction back. After a commit, every other error leaves the outcome unknown.
-    static boolean isRolledBack(SQLException e) {
-        return e.getSQLState() != null && ROLLED_BACK.contains(e.getSQLState());
-    }
-
     /// @param connection which is closed with the client
     SqlClient(Connection connection, SqlSystem database) throws SQLException {
         this.database = database;
         this.connection = connection;
-        waitUntil(System.nanoTime() + CONNECTING.toNanos());
+        Jdbc.waitUntil(connection, System.nanoTime() + CONNECTING.toNanos());
         connection.setTransactionIsolation(Objects.requireNonNull(LEVELS.get(database.level())));
         connection.setAutoCommit(false);
-    }
-
-    /// A connection that waits for longer is broken.
-    private void waitUntil(long deadline) throws SQLException {
-        long millis = (deadline - System.nanoTime()) / 1_000_000;
-        connection.setNetworkTimeout(Runnable::run, Math.max(1, Math.toIntExact(millis)));
     }
 
     void prepare() throws SQLException {
@@ -89,20 +73,20 @@ final class SqlClient implements Client {
                 if (!done.isEmpty()) {
                     LockSupport.parkNanos(THINKING.toNanos());
                 }
-                waitUntil(deadline);
+                Jdbc.waitUntil(connection, deadline);
                 if (!step.reads()) {
                     change(step);
                 }
                 done.add(step.form(step.reads() ? read(step.key()) : null));
             }
-            waitUntil(deadline);
+            Jdbc.waitUntil(connection, deadline);
         } catch (SQLException e) {
             return rolledBack(e);
         }
         try {
             connection.commit();
         } catch (SQLException e) {
-            return isRolledBack(e)
+            return Jdbc.isRolledBack(e)
                     ? rolledBack(e)
                     : new Completion.Unknown("the commit was not confirmed: " + e.getMessage());
         }

@@ -42,7 +42,7 @@ public abstract class SqlSystem extends DescribedSystem implements Downloaded {
 
     /// Whether a statement before the commit failed because of other transactions.
     protected boolean isConflict(SQLException e) {
-        return SqlClient.isRolledBack(e);
+        return Jdbc.isRolledBack(e);
     }
 
     @Override

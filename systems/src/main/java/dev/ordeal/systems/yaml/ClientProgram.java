@@ -172,7 +172,7 @@ final class ClientProgram implements AutoCloseable {
     }
 
     /// Converts a value to the form of our histories. Many stores turn a text that looks like a number into a number. If no number
-    /// was ever written, it was a text.
+    /// was ever written, it was a text. Objects stay as they are.
     @Nullable Object value(JsonNode json) {
         if (json.isNull() || json.isMissingNode()) {
             return null;
@@ -185,7 +185,7 @@ final class ClientProgram implements AutoCloseable {
         if (json.isIntegralNumber() && numbers && json.canConvertToLong()) {
             return json.asLong();
         }
-        return json.isValueNode() ? json.asText() : json.toString();
+        return json.isValueNode() ? json.asText() : JSON.convertValue(json, Object.class);
     }
 
     private synchronized Running running() {

@@ -7,16 +7,21 @@ import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.LogRules;
+import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.LinkRouting;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
+import dev.ordeal.systems.operations.BuiltIn;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The content of an `ordeal.yaml`.
 final class Description {
+
+    private static final Duration USUAL_SETTLE = Duration.ofSeconds(1);
 
     private final Section all;
     private final Path file;
@@ -63,9 +70,16 @@ final class Description {
     /// The command of the client program, which runs in the folder of the file.
     final List<String> client;
 
+    final Operations operations;
+    final @Nullable Tests tests;
+
+    /// By the name of the workload.
+    final Map<String, OwnLoad> ownLoads = new TreeMap<>();
+
     final Claims claims;
     final LogRules logRules;
     final List<CheckProgram> checks;
+    final @Nullable DescribedImage image;
 
     /// @throws InvalidSystemException with all problems of the file
     static Description read(Path file) {
@@ -129,16 +143,37 @@ final class Description {
         }
         nodes = services.stream().mapToInt(ServiceDescription::count).sum();
         clientOf = all.optionalText("client_of").orElse("");
-        client = clientOf.isEmpty() ? program(all.texts("client")) : List.of();
+        if (clientOf.isEmpty() && !bringsLoad()) {
+            all.require("client");
+        }
+        client = program(all.optionalTexts("client").orElse(List.of()));
         if (!clientOf.isEmpty() && !Systems.names().contains(clientOf.replaceFirst("[@:].*", ""))) {
             all.problem(
                     "client_of",
                     "client_of: there is no system \"%s\"; choose from %s"
                             .formatted(clientOf, String.join(", ", Systems.names())));
         }
-        claims = claims();
+        Claims typed = claims();
+        operations = new Operations(all, typed.levels().keySet(), clientServices());
+        if (bringsLoad()) {
+            operations.requireClaimed(typed.lacking());
+        }
+        Duration settle = all.duration("settle").orElse(USUAL_SETTLE);
+        tests =
+                all.section("tests")
+                        .map(section -> new Tests(section, here, operationNames(typed), settle))
+                        .orElse(null);
+        operations.load(settle).ifPresent(load -> ownLoads.put(OwnLoad.OPERATIONS, load));
+        if (tests != null) {
+            ownLoads.put(OwnLoad.TESTS, tests.load);
+        }
+        claims = withOwnLoads(typed);
         logRules = all.section("log").map(Description::logRules).orElse(LogRules.USUAL);
         checks = checks();
+        image =
+                all.section("docker")
+                        .map(section -> DescribedImage.read(section, here))
+                        .orElse(null);
         inherit = inherit();
         all.nothingElse();
     }
@@ -157,6 +192,31 @@ final class Description {
                             + "\"");
         }
         return typed.equals("all") ? null : List.of();
+    }
+
+    private boolean bringsLoad() {
+        return all.has("operations") || all.has("tests");
+    }
+
+    private List<String> clientServices() {
+        return services.stream()
+                .filter(service ->
+                        service.ports().stream()
+                                .anyMatch(port -> port.name().equals(TestedSystem.CLIENT)))
+                .map(ServiceDescription::name)
+                .toList();
+    }
+
+    private Set<String> operationNames(Claims typed) {
+        Set<String> names = new TreeSet<>(operations.byName.keySet());
+        typed.levels().keySet().forEach(workload -> names.addAll(BuiltIn.operations(workload)));
+        return names;
+    }
+
+    private Claims withOwnLoads(Claims typed) {
+        SortedMap<String, String> levels = new TreeMap<>(typed.levels());
+        ownLoads.keySet().forEach(workload -> levels.put(workload, Claims.OWN));
+        return new Claims(levels, typed.lacking());
     }
 
     private int startedNodes() {
@@ -227,6 +287,7 @@ final class Description {
         }
         if (kind.equals("queue")) {
             levels.add(Claims.UNORDERED);
+            levels.add(Claims.AT_LEAST_ONCE);
         }
         if (List.of("list-append", "rw-register", "bank").contains(kind)) {
             Stream.of(ConsistencyModel.values()).map(ConsistencyModel::title).forEach(levels::add);
@@ -238,7 +299,9 @@ final class Description {
         SortedMap<String, String> levels =
                 new TreeMap<>(
                         all.map("claims", (map, kind) -> map.text(kind).toLowerCase(Locale.ROOT)));
-        all.require("claims");
+        if (!bringsLoad()) {
+            all.require("claims");
+        }
         if (all.has("claims") && levels.isEmpty()) {
             all.problem(
                     "claims",

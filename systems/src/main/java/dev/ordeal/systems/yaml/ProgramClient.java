@@ -2,6 +2,7 @@ package dev.ordeal.systems.yaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Client;
@@ -13,10 +14,14 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// One lane of a [ClientProgram]: the client of one node for one process.
-record ProgramClient(ClientProgram program, Placement node, long lane) implements Client {
+///
+/// @param isOwn whether the answers of an operation go into the history as they are
+record ProgramClient(ClientProgram program, Placement node, long lane, Predicate<String> isOwn)
+        implements Client {
     /// The time for the program to load and to connect.
     static final Duration SET_UP_WAIT = Duration.ofSeconds(30);
 
@@ -24,9 +29,23 @@ record ProgramClient(ClientProgram program, Placement node, long lane) implement
 
     /// Sends the operation `setup`, with which the program prepares what it needs.
     ///
+    /// @param inside has the addresses at which the nodes reach each other
     /// @throws IOException if the program says that this failed
-    void setUp() throws Exception {
-        JsonNode answer = program.setUp(request("setup", null, null), SET_UP_WAIT);
+    void setUp(Placement inside) throws Exception {
+        ObjectNode request = request(TestedSystem.SETUP, null, null);
+        ArrayNode nodes = request.putArray("nodes");
+        node.addresses()
+                .forEach((id, ports) -> {
+                    ObjectNode entry = nodes.addObject().put("name", id.name());
+                    if (ports.containsKey(TestedSystem.CLIENT)) {
+                        entry.put("node", node.address(id, TestedSystem.CLIENT).toString());
+                    }
+                    ObjectNode addresses = entry.putObject("addresses");
+                    ports.keySet()
+                            .forEach(port ->
+                                    addresses.put(port, inside.address(id, port).toString()));
+                });
+        JsonNode answer = program.setUp(request, SET_UP_WAIT);
         String type = answer.path("type").asText("");
         if (!List.of("ok", "fail", "info").contains(type)) {
             throw new ClusterException(
@@ -41,7 +60,7 @@ record ProgramClient(ClientProgram program, Placement node, long lane) implement
     @Override
     public Completion invoke(Operation operation, Duration timeout) throws Exception {
         ObjectNode request = request(operation.f(), operation.key(), operation.argument());
-        return completion(program.ask(request, timeout));
+        return completion(operation, program.ask(request, timeout));
     }
 
     private ObjectNode request(String f, @Nullable String key, @Nullable Object value) {
@@ -59,7 +78,7 @@ record ProgramClient(ClientProgram program, Placement node, long lane) implement
     }
 
     /// An invalid response is an unknown outcome, because the operation may have happened.
-    private Completion completion(JsonNode line) {
+    private Completion completion(Operation operation, JsonNode line) {
         String error = line.path("error").asText("");
         long version = line.path("version").asLong(Completion.NO_VERSION);
         JsonNode value = line.get("value");
@@ -67,7 +86,11 @@ record ProgramClient(ClientProgram program, Placement node, long lane) implement
             case "ok" ->
                     value == null
                             ? new Completion.Ok(new Result.Unknown(), version)
-                            : Completion.saw(program.value(value), version);
+                            : Completion.saw(
+                                    isOwn.test(operation.f())
+                                            ? JSON.convertValue(value, Object.class)
+                                            : program.value(value),
+                                    version);
             case "fail" ->
                     line.path("observed").asBoolean()
                             ? new Completion.Refused(version)

@@ -1,8 +1,10 @@
 package dev.ordeal.systems.yaml;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +32,27 @@ public final class Section {
             services: {api: {start: [node, api.js], ports: {client: 8000}}}
             services.api: {start: [node, api.js], ports: {client: 8000}}
             after: [redis]
+            operations: {order: {http: "POST /orders/{key}"}}
+            operations.order: {http: "POST /orders/{key}"}
+            headers: {Idempotency-Key: "{value}"}
+            values: {amount: 1..5, colour: [red, blue], to: key}
+            if_absent: {http: "POST /keys/{key}"}
+            sql: ["update stock set sold = sold + 1 where id = {key}"]
+            ok: [200, 201]
+            absent: [404]
+            refused: [409]
+            fail: [503]
+            database: {driver: postgresql, name: postgres, user: postgres}
+            database.driver: postgresql
+            database.name: postgres
+            database.user: postgres
+            tests: {load: [pytest, -q], unknown: 75}
+            tests.first: [python3, prepare.py]
+            tests.load: [pytest, -q]
+            tests.last: [python3, audit.py]
+            tests.environment: {URL: "http://{address:client}"}
+            docker: {packages: [nodejs, redis-server]}
+            docker.packages: [nodejs, redis-server]
             ports: {client: 8000, peer: 9000}
             start: [python3, server.py, "--id", "{id}", "--listen", "{listen:client}"]
             environment: {STORE_HOME: "{data}"}
@@ -112,7 +135,8 @@ public final class Section {
     private static String example(String path) {
         String known =
                 path.replaceFirst("^attach\\.nodes\\.n\\d+", "attach.nodes.n1")
-                        .replaceFirst("^services\\.[^.]+\\.", "")
+                        .replaceFirst("^(services|operations)\\.[^.]+\\.", "")
+                        .replaceFirst("^operations\\..+", "operations.order")
                         .replaceFirst("^services\\..+", "services.api")
                         .replaceFirst("^checks\\.[^.]+", "checks.stock")
                         .replaceFirst("^known\\.[^.]+", "known.ID")
@@ -201,6 +225,57 @@ public final class Section {
     public boolean isList(String key) {
         NodeTuple tuple = content.get(key);
         return tuple != null && tuple.getValueNode() instanceof SequenceNode;
+    }
+
+    /// Reads a list of texts, or a single one; empty if it is missing.
+    List<String> oneOrMore(String key) {
+        return isList(key) ? texts(key) : optionalText(key).stream().toList();
+    }
+
+    /// Reads the name of a constant, in small letters.
+    <E extends Enum<E>> Optional<E> choice(String key, Class<E> type) {
+        List<E> constants = List.of(type.getEnumConstants());
+        List<String> words =
+                constants.stream().map(it -> it.name().toLowerCase(Locale.ROOT)).toList();
+        return optionalText(key)
+                .map(typed -> {
+                    int index = words.indexOf(typed.toLowerCase(Locale.ROOT));
+                    if (index < 0) {
+                        problem(
+                                key,
+                                "%s is one of %s, not \"%s\""
+                                        .formatted(path(key), String.join(", ", words), typed));
+                    }
+                    return constants.get(Math.max(0, index));
+                });
+    }
+
+    Optional<Duration> duration(String key) {
+        return optionalText(key)
+                .map(typed -> {
+                    if (!typed.matches("\\d{1,6} ?(ms|s|m)")) {
+                        problem(
+                                key,
+                                "%s is a duration such as 500ms, 30s or 2m, not \"%s\""
+                                        .formatted(path(key), typed));
+                        return Duration.ZERO;
+                    }
+                    long number = Long.parseLong(typed.replaceAll("\\D", ""));
+                    return typed.endsWith("ms")
+                            ? Duration.ofMillis(number)
+                            : Duration.ofSeconds(typed.endsWith("m") ? 60 * number : number);
+                });
+    }
+
+    /// Reads any value as JSON.
+    Optional<JsonNode> json(String key) {
+        return get(key).map(
+                        value -> YamlJson.of(value, why -> problem(key, path(key) + ": " + why)));
+    }
+
+    boolean isMap(String key) {
+        NodeTuple tuple = content.get(key);
+        return tuple != null && tuple.getValueNode() instanceof MappingNode;
     }
 
     /// Reads a list of numbers, or a single one; empty if it is missing.

@@ -206,12 +206,7 @@ final class ServiceReader {
     }
 
     private Template template(Section section, String key, String text, boolean forLeader) {
-        try {
-            return new Template(text, here, portNames, forLeader);
-        } catch (IllegalArgumentException e) {
-            section.problem(key, key + ": " + e.getMessage());
-            return new Template("", here, portNames, forLeader);
-        }
+        return Template.read(section, key, text, here, portNames, forLeader);
     }
 
     /// Replaces a word that names a file beside `ordeal.yaml` by its path, because nodes run in their own folders.

@@ -48,6 +48,22 @@ final class Template {
         var unused = replace(text, this::checked);
     }
 
+    /// A template from the value of a key, which gets the problem if there is one.
+    static Template read(
+            Section section,
+            String key,
+            String text,
+            Path here,
+            Collection<String> ports,
+            boolean forLeader) {
+        try {
+            return new Template(text, here, ports, forLeader);
+        } catch (IllegalArgumentException e) {
+            section.problem(key, key + ": " + e.getMessage());
+            return new Template("", here, ports, forLeader);
+        }
+    }
+
     private String checked(String typed) {
         String[] words = typed.split(":", 2);
         if (words.length == 2 && List.of("peers", "others").contains(words[0])) {

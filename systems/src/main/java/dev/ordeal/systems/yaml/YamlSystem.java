@@ -2,13 +2,17 @@ package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.jvm.ProgramWithStreams;
 import dev.ordeal.nemesis.jvm.Variables;
 import dev.ordeal.nemesis.system.CheckProgram;
+import dev.ordeal.nemesis.system.ContainerImage;
+import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.RunsCommands;
 import dev.ordeal.nemesis.system.Services;
@@ -17,6 +21,8 @@ import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.DescribedSystem;
 import dev.ordeal.systems.fetch.Commands;
+import dev.ordeal.systems.operations.Database;
+import dev.ordeal.systems.operations.DescribedOperation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A system that a [file][Description] describes, with a [client program][ClientProgram].
-class YamlSystem extends DescribedSystem implements RunsCommands, AutoCloseable {
+class YamlSystem extends DescribedSystem implements RunsCommands, ContainerImage, AutoCloseable {
     private final Description description;
     private final Services usual;
     private @Nullable ClientProgram program;
@@ -155,6 +161,26 @@ class YamlSystem extends DescribedSystem implements RunsCommands, AutoCloseable 
     }
 
     @Override
+    public boolean hasImage() {
+        return description.image != null;
+    }
+
+    @Override
+    public Path imageFolder() {
+        if (description.image == null) {
+            throw new ClusterException(
+                    name()
+                            + " has no container image: add  docker: {packages: [python3]}  or  docker: {build: DIRECTORY}  to its description, or use another --cluster");
+        }
+        return description.image.directory(name());
+    }
+
+    @Override
+    public Optional<Path> userDirectory() {
+        return Optional.of(description.here);
+    }
+
+    @Override
     public LogRules logRules() {
         return description.logRules;
     }
@@ -192,9 +218,33 @@ class YamlSystem extends DescribedSystem implements RunsCommands, AutoCloseable 
 
     @Override
     public Client open(Placement node, long process) throws Exception {
-        return description.client.isEmpty()
-                ? other().open(node, process)
-                : new ProgramClient(program(node), node, process);
+        return new RoutingClient(description, node, coded(node, process));
+    }
+
+    private @Nullable Client coded(Placement node, long process) throws Exception {
+        if (!description.client.isEmpty()) {
+            return new ProgramClient(program(node), node, process, description.operations::isOwn);
+        }
+        return description.clientOf.isEmpty() ? null : other().open(node, process);
+    }
+
+    @Override
+    public Optional<OwnLoad> ownLoad(String workload) {
+        return Optional.ofNullable(description.ownLoads.get(workload));
+    }
+
+    @Override
+    public boolean serves(NodeId node, String operation) {
+        DescribedOperation described = description.operations.byName.get(operation);
+        return described == null
+                || described.service().isEmpty()
+                || described.service().equals(usual.of(node).name());
+    }
+
+    @Override
+    public List<Download> clientLibraries() {
+        Database database = description.operations.database;
+        return database == null ? List.of() : List.of(database.driver().download());
     }
 
     private TestedSystem other() {
@@ -215,12 +265,17 @@ class YamlSystem extends DescribedSystem implements RunsCommands, AutoCloseable 
 
     @Override
     public void prepare(Client client) throws Exception {
-        if (client instanceof ProgramClient program) {
+        RoutingClient routing = (RoutingClient) client;
+
+        if (description.operations.call(Operations.SETUP).isPresent()) {
+            routing.setUp();
+        }
+        if (routing.coded instanceof ProgramClient program) {
             setsUp = true;
-            program.setUp();
+            program.setUp(description.commands.seen(program.node()));
             setsUp = false;
-        } else {
-            other().prepare(client);
+        } else if (routing.coded != null) {
+            other().prepare(routing.coded);
         }
     }
 

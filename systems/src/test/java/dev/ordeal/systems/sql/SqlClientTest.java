@@ -22,6 +22,6 @@ final class SqlClientTest {
         ", false"
     })
     void onlyARollbackIsACertainOutcomeOfAFailedCommit(String state, boolean certain) {
-        assertThat(SqlClient.isRolledBack(new SQLException("commit", state))).isEqualTo(certain);
+        assertThat(Jdbc.isRolledBack(new SQLException("commit", state))).isEqualTo(certain);
     }
 }

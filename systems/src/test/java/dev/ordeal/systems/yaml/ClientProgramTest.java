@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ final class ClientProgramTest {
     }
 
     private ProgramClient client(String script) {
-        return new ProgramClient(program(script), TemplateTest.placement(), 7);
+        return new ProgramClient(program(script), TemplateTest.placement(), 7, "order"::equals);
     }
 
     @AfterEach
@@ -68,16 +69,36 @@ final class ClientProgramTest {
     @Test
     void operationsGoThereAsLinesOfJson() throws Exception {
         ProgramClient client = client(answering("echo \"$line\" >&2; " + OK));
-        client.setUp();
+        client.setUp(TemplateTest.placement());
         client.invoke(Operation.write("x", "5"), WAIT);
         client.invoke(Operation.cas("x", null, "6"), WAIT);
         client.invoke(Operation.read("x"), WAIT);
         assertThat(Files.readAllLines(folder.resolve("log")))
                 .containsExactly(
-                        "{\"id\":1,\"lane\":7,\"node\":\"10.0.0.2:8002\",\"name\":\"n2\",\"f\":\"setup\"}",
+                        "{\"id\":1,\"lane\":7,\"node\":\"10.0.0.2:8002\",\"name\":\"n2\",\"f\":\"setup\",\"nodes\":["
+                                + told("n1", "proxy:8001", "proxy:31")
+                                + ","
+                                + told("n2", "10.0.0.2:8002", "10.0.0.2:7002")
+                                + "]}",
                         "{\"id\":2,\"lane\":7,\"node\":\"10.0.0.2:8002\",\"name\":\"n2\",\"f\":\"write\",\"key\":\"x\",\"value\":\"5\"}",
                         "{\"id\":3,\"lane\":7,\"node\":\"10.0.0.2:8002\",\"name\":\"n2\",\"f\":\"cas\",\"key\":\"x\",\"value\":[null,\"6\"]}",
                         "{\"id\":4,\"lane\":7,\"node\":\"10.0.0.2:8002\",\"name\":\"n2\",\"f\":\"read\",\"key\":\"x\"}");
+    }
+
+    private static String told(String name, String client, String peer) {
+        return "{'name':'%s','node':'%s','addresses':{'client':'%s','peer':'%s'}}"
+                .formatted(name, client, client, peer)
+                .replace('\'', '"');
+    }
+
+    @Test
+    void objectsAndTheAnswersOfOwnOperationsKeepTheirTypes() throws Exception {
+        assertThat(answered("\"type\":\"ok\",\"value\":{\"piece\":5}"))
+                .isEqualTo(saw(Map.of("piece", 5)));
+        ProgramClient shop =
+                client(answering("echo '{\"id\":'$id',\"type\":\"ok\",\"value\":[5,true]}'"));
+        assertThat(shop.invoke(new Operation("order", "x", "1"), WAIT))
+                .isEqualTo(saw(List.of(5, true)));
     }
 
     private Completion answered(String json) throws Exception {
@@ -87,10 +108,12 @@ final class ClientProgramTest {
 
     @Test
     void theSetUpIsRepeatedOnlyAfterAnAnswerThatIsOne() {
-        assertThatThrownBy(() -> client(answering(OK.replace("ok", "fail"))).setUp())
+        assertThatThrownBy(() ->
+                        client(answering(OK.replace("ok", "fail"))).setUp(TemplateTest.placement()))
                 .isInstanceOf(IOException.class)
                 .hasMessageEndingWith("answered setup with {\"id\":1,\"type\":\"fail\"}");
-        assertThatThrownBy(() -> client(answering(OK.replace("ok", "done"))).setUp())
+        assertThatThrownBy(() ->
+                        client(answering(OK.replace("ok", "done"))).setUp(TemplateTest.placement()))
                 .isInstanceOf(ClusterException.class)
                 .hasMessageEndingWith("its type must be ok, fail or info");
     }

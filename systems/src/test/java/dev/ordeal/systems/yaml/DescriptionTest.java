@@ -159,7 +159,7 @@ final class DescriptionTest {
                         "ordeal.yaml:2: there is no key \"volumes\": correct it or leave it out;"
                                 + " there are name, services, ports, attach, compose, nodes, start, environment,"
                                 + " files, links, ready, leader, members, client_of, client, claims,"
-                                + " lacks, log, checks, inherit"),
+                                + " lacks, operations, database, settle, tests, log, checks, docker, inherit"),
                 Arguments.of(
                         "{client: 8000, peer: 9000}",
                         "{peer: 9000}",
@@ -187,7 +187,7 @@ final class DescriptionTest {
                 Arguments.of(
                         "register: linearizable",
                         "queue: ordered",
-                        "ordeal.yaml:10: claims.queue is one of linearizable, unordered, not \"ordered\""),
+                        "ordeal.yaml:10: claims.queue is one of linearizable, unordered, at-least-once, not \"ordered\""),
                 Arguments.of(
                         "{register: linearizable}",
                         "register",

@@ -97,7 +97,7 @@ public record RunPlan(
         return Stream.concat(demands.stream().limit(2 * changes), load)
                 .flatMap(operation -> spec.workload().keys(operation).stream())
                 .distinct()
-                .flatMap(key -> spec.workload().read(key).stream())
+                .flatMap(key -> spec.workload().finalReads(key).stream())
                 .toList();
     }
 

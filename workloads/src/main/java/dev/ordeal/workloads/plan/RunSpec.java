@@ -8,11 +8,13 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.NodeEvidence;
+import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.RepeatedRequests;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.workloads.workload.DescribedWorkload;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,6 +137,16 @@ public record RunSpec(
         require(
                 timeout.toMillis() >= 10 && timeout.compareTo(Duration.ofMinutes(1)) <= 0,
                 "--timeout must be 10ms to 1m");
+        if (workload instanceof DescribedWorkload described) {
+            workload = described.of(known(system).orElseThrow(), keys);
+            rate =
+                    Math.min(
+                            rate,
+                            workload.own()
+                                    .map(OwnLoad::pace)
+                                    .map(OwnLoad.Pace::rate)
+                                    .orElse(Integer.MAX_VALUE));
+        }
         boolean cuts = faults.stream().anyMatch(Partition.class::isInstance);
         require(nodes > 1 || !cuts, "--faults partition needs at least 2 nodes");
         require(
@@ -260,6 +272,14 @@ public record RunSpec(
         checks.add(cluster == ClusterKind.SIM ? "invariants" : "nodes");
         checkPrograms().forEach(program -> checks.add(program.name()));
         return checks;
+    }
+
+    /// How long a client waits for an operation. A test command has a limit of its own, and a moment to be killed in.
+    public Duration operationTimeout() {
+        return workload.own()
+                .map(OwnLoad::pace)
+                .map(pace -> pace.timeout().plusSeconds(5))
+                .orElse(timeout);
     }
 
     /// The services and their nodes. It reads the description of the system again.

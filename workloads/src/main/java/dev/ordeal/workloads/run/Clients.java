@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Retry;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.workload.LastSeen;
@@ -27,6 +28,8 @@ final class Clients implements AutoCloseable {
     private final Scheduler scheduler;
     private final Recorder recorder;
     private final RunSpec spec;
+    private final Cluster cluster;
+    private final int mostOpen;
     private final List<NodeId> nodes;
     private final List<ClientSlot> slots = new ArrayList<>();
 
@@ -50,9 +53,21 @@ final class Clients implements AutoCloseable {
         this.recorder = recorder;
         this.retries = new Retries(cluster, recorder, spec.timeout());
         this.nodes = cluster.clientNodes();
-        for (int slot = 0; slot < spec.clients(); slot++) {
+        this.cluster = cluster;
+        this.mostOpen =
+                spec.workload()
+                        .own()
+                        .map(OwnLoad::pace)
+                        .map(OwnLoad.Pace::parallel)
+                        .orElse(Integer.MAX_VALUE);
+        // An operation of an application may need a certain service.
+        int count =
+                spec.workload().own().isPresent()
+                        ? Math.max(spec.clients(), nodes.size())
+                        : spec.clients();
+        for (int slot = 0; slot < count; slot++) {
             NodeId node = nodes.get(slot % nodes.size());
-            slots.add(new ClientSlot(slot, spec.clients(), node, it -> cluster.connect(node, it)));
+            slots.add(new ClientSlot(slot, count, node, it -> cluster.connect(node, it)));
         }
     }
 
@@ -68,12 +83,17 @@ final class Clients implements AutoCloseable {
 
     /// Selects a client for an operation: the preferred one or, if that is not free, the next free one of the same kind
     /// ([RunSpec#onlyReads]).
-    Optional<ClientSlot> free(int preferred) {
+    Optional<ClientSlot> free(int preferred, Operation operation) {
+        if (open.size() >= mostOpen) {
+            return Optional.empty();
+        }
         boolean onlyReads = spec.onlyReads(preferred % slots.size(), nodes.size());
         for (int i = 0; i < slots.size(); i++) {
             int other = (preferred + i) % slots.size();
             ClientSlot slot = slots.get(other);
-            if (slot.free() && spec.onlyReads(other, nodes.size()) == onlyReads) {
+            if (slot.free()
+                    && spec.onlyReads(other, nodes.size()) == onlyReads
+                    && cluster.serves(slot.node(), operation.f())) {
                 return Optional.of(slot);
             }
         }
@@ -107,7 +127,7 @@ final class Clients implements AutoCloseable {
         Consumer<Completion> onOutcome = outcome -> end(call, outcome);
         Consumer<Completion> onAnswer =
                 answer -> scheduler.after(0, () -> retries.after(answer, call, onOutcome));
-        connection.call(operation, spec.timeout(), onAnswer);
+        connection.call(operation, spec.operationTimeout(), onAnswer);
     }
 
     private void end(Call call, Completion completion) {
@@ -117,7 +137,9 @@ final class Clients implements AutoCloseable {
         switch (completion) {
             case Completion.Ok done -> {
                 ok++;
-                seen.note(call.operation, done);
+                if (spec.workload().own().isEmpty()) {
+                    seen.note(call.operation, done);
+                }
             }
             case Completion.Refused refused -> ok++;
             case Completion.Failed(var why) -> {

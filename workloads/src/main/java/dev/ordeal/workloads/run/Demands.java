@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /// Tries the planned demands, each through the next client, until the cluster has answered a change and a read. If the workload has
 /// no read, a change is enough.
@@ -14,6 +15,9 @@ final class Demands {
     /// On real nodes, demands wait for this part of the time since the first one, so that the planned ones last until the time
     /// limit.
     private static final long PAUSES_PER_ELAPSED_TIME = 40;
+
+    /// The same where each demand may start a program.
+    private static final long PAUSES_OF_KINDS = 5;
 
     private final Workload workload;
     private final Clients clients;
@@ -36,6 +40,53 @@ final class Demands {
     /// had lost its value. Afterwards, changes get their turn in a cluster that answers no reads.
     Round round(long beganNanos, long readsFirstUntilNanos) {
         return new Round(beganNanos, readsFirstUntilNanos);
+    }
+
+    /// @param needsEach whether each kind must be answered; otherwise any one will do
+    Kinds ofKinds(long beganNanos, boolean needsEach) {
+        return new Kinds(beganNanos, needsEach);
+    }
+
+    /// The demands of a workload that the system brings, where nobody knows what reads and what changes.
+    final class Kinds {
+        private final long beganNanos;
+        private final boolean needsEach;
+        private final Set<String> unanswered = new HashSet<>();
+        private long dueNanos = Long.MIN_VALUE;
+
+        private Kinds(long beganNanos, boolean needsEach) {
+            this.beganNanos = beganNanos;
+            this.needsEach = needsEach;
+            planned.subList(next, planned.size()).forEach(demand -> unanswered.add(demand.f()));
+        }
+
+        /// As [Round#advance], with one operation at a time.
+        boolean advance(long nowNanos) {
+            if (nowNanos < dueNanos || !clients.idle()) {
+                return unanswered.isEmpty();
+            }
+            dueNanos = nowNanos + (nowNanos - beganNanos) / PAUSES_OF_KINDS;
+            IntStream.range(next, planned.size())
+                    .filter(place -> unanswered.contains(planned.get(place).f()))
+                    .findFirst()
+                    .ifPresent(this::begin);
+            return unanswered.isEmpty();
+        }
+
+        private void begin(int place) {
+            Operation demand = planned.get(place);
+            clients.free(nextClient++, demand)
+                    .ifPresent(slot -> {
+                        next = place + 1;
+                        clients.begin(slot, demand, completion -> ended(demand, completion));
+                    });
+        }
+
+        private void ended(Operation demand, Completion completion) {
+            if (workload.isAnswer(completion)) {
+                unanswered.removeIf(kind -> !needsEach || kind.equals(demand.f()));
+            }
+        }
     }
 
     /// The demands at the start, or those after healing.
@@ -81,7 +132,7 @@ final class Demands {
         }
 
         private void begin(Operation operation) {
-            clients.free(nextClient++)
+            clients.free(nextClient++, operation)
                     .ifPresent(
                             slot -> clients.begin(slot, operation, end -> ended(operation, end)));
         }

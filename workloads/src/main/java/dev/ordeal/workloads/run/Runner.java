@@ -249,7 +249,7 @@ public final class Runner {
         UntilAnswered openings = new UntilAnswered(workload, clients);
         for (int key = 1; key <= spec.keys(); key++) {
             int client = key - 1;
-            workload.opening(workload.key(key)).ifPresent(it -> openings.add(it, client));
+            workload.openings(workload.key(key)).forEach(it -> openings.add(it, client));
         }
         return until(startPatience(), openings::advance)
                 .thenAccept(opened -> requireAnswer(opened, "the opening operations"));
@@ -272,7 +272,10 @@ public final class Runner {
                 .thenCompose(led -> demand(startPatience(), 0))
                 .thenAccept(answered ->
                         requireAnswer(
-                                answered || cluster.breach().isDone(), "a change and a read"));
+                                answered || cluster.breach().isDone(),
+                                workload.own().isPresent()
+                                        ? "any of its " + workload.name()
+                                        : "a change and a read"));
     }
 
     private CompletableFuture<Void> load() {
@@ -334,7 +337,7 @@ public final class Runner {
         List<Arrival> more = RunPlan.moreArrivals(spec, part);
         for (Arrival arrival : more) {
             workload.keys(arrival.operation())
-                    .forEach(key -> workload.read(key).ifPresent(moreReads::add));
+                    .forEach(key -> moreReads.addAll(workload.finalReads(key)));
         }
         arrive(more, scheduler.nanos(), 0);
         long bound = Math.min(spec.time().toNanos(), untilNanos - scheduler.nanos());
@@ -361,7 +364,7 @@ public final class Runner {
                 return;
             }
             arrived++;
-            Optional<ClientSlot> free = clients.free(arrival.slot());
+            Optional<ClientSlot> free = clients.free(arrival.slot(), arrival.operation());
             if (free.isPresent()) {
                 clients.begin(free.get(), arrival.operation(), arrival.retries(), done -> {});
             } else {
@@ -372,7 +375,19 @@ public final class Runner {
 
     /// The time limit for each step after the load: for the first answers, for the final reads, and for the nodes to agree.
     private long healingNanos() {
-        return spec.cluster().healing().toNanos();
+        return spec.cluster().healing().toNanos() + commandNanos();
+    }
+
+    /// What test commands may take beyond the usual limits, if each runs once.
+    private long commandNanos() {
+        return workload.own()
+                        .filter(own -> own.pace() != null)
+                        .map(own ->
+                                Math.max(
+                                        own.load().size(),
+                                        Math.max(own.first().size(), own.last().size())))
+                        .orElse(0)
+                * spec.operationTimeout().toNanos();
     }
 
     /// Completes with true when the cluster has answered a change and a read, or with false if the time limit is reached first.
@@ -380,18 +395,32 @@ public final class Runner {
     /// @param readsFirstNanos for how long a key is changed only after it was read
     private CompletableFuture<Boolean> demand(LongPredicate isOver, long readsFirstNanos) {
         long began = scheduler.nanos();
-        Demands.Round round = demands.round(began, began + readsFirstNanos);
-        return until(isOver, () -> round.advance(scheduler.nanos()));
+        LongPredicate round =
+                workload.own().isPresent()
+                        ? demands.ofKinds(began, phase != RunPhase.START)::advance
+                        : demands.round(began, began + readsFirstNanos)::advance;
+        return until(isOver, () -> round.test(scheduler.nanos()));
     }
 
     private CompletableFuture<Void> readBack() {
-        return until(patience(spec.timeout().toNanos() + SECOND), clients::idle)
+        return until(patience(spec.operationTimeout().toNanos() + SECOND), clients::idle)
+                .thenCompose(idle -> settle())
                 .thenCompose(idle -> {
                     clients.giveUp();
                     enter(RunPhase.FINAL);
                     return until(patience(healingNanos()), finalReads()::advance);
                 })
                 .thenRun(clients::giveUp);
+    }
+
+    /// Gives an application time for its queued work.
+    private CompletableFuture<Boolean> settle() {
+        long nanos =
+                workload.own()
+                        .filter(own -> !own.last().isEmpty())
+                        .map(own -> own.settle().toNanos())
+                        .orElse(0L);
+        return until(patience(nanos), () -> false);
     }
 
     /// Every key is read several times, each time through another client, or through every node that has a client.
@@ -402,13 +431,18 @@ public final class Runner {
                 new ArrayList<>(workload.readsEveryNode() ? cluster.nodes() : List.of());
         nodes.removeIf(it -> cluster.lost().contains(it) || !clients.hasClientOf(it));
         UntilAnswered all = new UntilAnswered(workload, clients);
-        for (int round = 0; nodes.isEmpty() && round < FINAL_READS; round++) {
+        int rounds =
+                workload.own().isPresent() ? 1 : FINAL_READS; // The user's may change something.
+        for (int round = 0; nodes.isEmpty() && round < rounds; round++) {
             int client = round;
             for (Operation read : reads) {
                 all.add(read, client++);
             }
         }
-        reads.forEach(read -> nodes.forEach(node -> all.add(read, node)));
+        reads.forEach(read ->
+                nodes.stream()
+                        .filter(node -> cluster.serves(node, read.f()))
+                        .forEach(node -> all.add(read, node)));
         return all;
     }
 
@@ -489,7 +523,9 @@ public final class Runner {
             return patience(startTimeout.toNanos());
         }
         List<Path> folders = cluster.nodes().stream().map(cluster::nodeDirectory).toList();
-        StartPatience patience = new StartPatience(startTimeout, folders, scheduler.nanos());
+        StartPatience patience =
+                new StartPatience(
+                        startTimeout.plusNanos(commandNanos()), folders, scheduler.nanos());
         return now -> {
             NemesisEvent.NodeFailed ended = endedAtStart;
             return (ended != null && now - ended.timeNanos() > LiveCluster.WITHOUT_A_NODE.toNanos())

@@ -7,14 +7,18 @@ import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Operations that must all succeed, such as the final reads of every key. It repeats a failed one as a new operation.
+/// Operations that must all succeed, such as the final reads of every key. It repeats a failed one as a new operation. Those of one name have succeeded
+/// before those of the next begin.
 final class UntilAnswered {
     private final Workload workload;
     private final Clients clients;
+    private final SequencedMap<String, List<Next>> later = new LinkedHashMap<>();
     private final Deque<Next> due = new ArrayDeque<>();
     private final List<Next> failed = new ArrayList<>();
 
@@ -28,19 +32,26 @@ final class UntilAnswered {
     }
 
     void add(Operation operation, int client) {
-        due.add(new Next(operation, client, null));
+        add(new Next(operation, client, null));
     }
 
     void add(Operation operation, NodeId node) {
-        due.add(new Next(operation, 0, node));
+        add(new Next(operation, 0, node));
+    }
+
+    private void add(Next next) {
+        later.computeIfAbsent(next.operation.f(), first -> new ArrayList<>()).add(next);
     }
 
     /// Begins all operations for which a client is free. Call it repeatedly until it returns true: then all have succeeded.
     boolean advance() {
         due.addAll(failed);
         failed.clear();
+        if (due.isEmpty() && clients.idle() && !later.isEmpty()) {
+            due.addAll(later.pollFirstEntry().getValue());
+        }
         beginWhileFree();
-        return due.isEmpty() && failed.isEmpty() && clients.idle();
+        return later.isEmpty() && due.isEmpty() && failed.isEmpty() && clients.idle();
     }
 
     private void beginWhileFree() {
@@ -48,7 +59,9 @@ final class UntilAnswered {
         while (!due.isEmpty()) {
             Next next = due.removeFirst();
             Optional<ClientSlot> free =
-                    next.node == null ? clients.free(next.client) : clients.freeAt(next.node);
+                    next.node == null
+                            ? clients.free(next.client, next.operation)
+                            : clients.freeAt(next.node);
             if (free.isPresent()) {
                 clients.begin(free.get(), next.operation, completion -> ended(next, completion));
                 continue;
@@ -62,9 +75,9 @@ final class UntilAnswered {
     }
 
     private void ended(Next next, Completion completion) {
-        if (!(completion instanceof Completion.Ok seen)) {
+        if (!workload.isAnswer(completion)) {
             failed.add(new Next(next.operation, next.client + 1, next.node));
-        } else if (workload.readAgain(seen)) {
+        } else if (completion instanceof Completion.Ok seen && workload.readAgain(seen)) {
             due.addFirst(next);
         }
         beginWhileFree();

@@ -12,6 +12,7 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
+import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
@@ -124,8 +125,10 @@ public record JudgedRun(
         ClusterKind cluster = ClusterKind.named(facts.cluster()).orElse(ClusterKind.PROCESS);
         long healing = cluster.healing().toNanos();
         long origin = facts.originNanos();
+        // One test command is many operations, and their check says if they were too few.
+        int minimum = facts.workload().equals(OwnLoad.TESTS) ? 0 : MINIMUM_OPERATIONS;
         Expectations expectations =
-                new Expectations(facts.neededFaults(), MINIMUM_OPERATIONS, origin, healing);
+                new Expectations(facts.neededFaults(), minimum, origin, healing);
         return new RunRecord(
                 reader.history(),
                 reader.nodes(),

@@ -6,6 +6,7 @@ import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordDigests.State;
 import dev.ordeal.results.record.RecordException;
@@ -94,7 +95,8 @@ final class RecordReader {
             if (shortened && read.hasEnded()) {
                 historyDamages.add("lines of history.jsonl are missing");
             }
-            return read;
+            // The user's checks read the file as it is, so nothing was taken for anything else.
+            return facts.workload().equals(OwnLoad.OPERATIONS) ? read.withoutNotes() : read;
         } catch (HistoryFormatException e) {
             if (digests.isPresent() && state != State.SAME) {
                 historyDamages.add("history.jsonl is damaged: " + e.getMessage());

@@ -22,7 +22,11 @@ public record QueueWorkload() implements ReadEverywhere {
 
     @Override
     public List<String> checks(String level) {
-        return level.equals(Claims.LINEARIZABLE) ? checks() : List.of("queue", "progress");
+        return switch (level) {
+            case Claims.LINEARIZABLE -> checks();
+            case Claims.AT_LEAST_ONCE -> List.of("queue at-least-once", "progress");
+            default -> List.of("queue", "progress");
+        };
     }
 
     @Override

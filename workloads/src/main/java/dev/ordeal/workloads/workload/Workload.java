@@ -2,6 +2,7 @@ package dev.ordeal.workloads.workload;
 
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.system.OwnLoad;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -39,8 +40,12 @@ public interface Workload {
                 .toList();
     }
 
+    /// One of [#all], or one that [systems bring][DescribedWorkload].
     static Optional<Workload> named(String name) {
-        return all().stream().filter(workload -> workload.name().equals(name)).findFirst();
+        return all().stream()
+                .filter(workload -> workload.name().equals(name))
+                .findFirst()
+                .or(() -> DescribedWorkload.named(name));
     }
 
     String name();
@@ -85,6 +90,26 @@ public interface Workload {
 
     /// The operation that must succeed before all others on a key, for example to open accounts; empty if there is none.
     default Optional<Operation> opening(String key) {
+        return Optional.empty();
+    }
+
+    /// All operations that come before the load on a key, in their order.
+    default List<Operation> openings(String key) {
+        return opening(key).stream().toList();
+    }
+
+    /// All operations that come after healing on a key, in their order.
+    default List<Operation> finalReads(String key) {
+        return read(key).stream().toList();
+    }
+
+    /// Whether an operation that must be answered, such as a final read, needs no repetition after this.
+    default boolean isAnswer(Completion completion) {
+        return completion instanceof Completion.Ok;
+    }
+
+    /// The data that the workload consists of, if the system brings it.
+    default Optional<OwnLoad> own() {
         return Optional.empty();
     }
 

@@ -101,6 +101,7 @@ public final class RunCommand extends OrdealCommand {
                 "bank: transfer money between accounts, and read all balances",
                 "watch: write to keys, and watch them; watchers must see the writes in order",
                 "list-append, rw-register: transactions, judged by the isolation level that the system claims",
+                "operations, tests: those that your ordeal.yaml describes",
                 "A system may support only some of them; the error message then lists these."
             })
     private String workload;
@@ -135,7 +136,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "LIST",
             completionCandidates = Choices.FaultKinds.class,
             description = {
-                "The faults, separated by commas. A kind means all its variants that the cluster can inject, kill:leader only this one. Default: none.",
+                "The faults, separated by commas. A kind means all its variants that the cluster can inject, kill:leader only this one, pause:api those at one service. Default: none.",
                 "partition: one, leader, halves, majority-ring, one-way",
                 "kill: one, leader, minority, all (a crash of the process)",
                 "pause: one, leader",

@@ -83,8 +83,10 @@ public class Choices implements Iterable<String> {
     }
 
     public static Workload workload(String typed) {
-        new Workloads().require("workload", typed);
-        return Workload.named(typed).orElseThrow();
+        return Workload.named(typed)
+                .orElseThrow(() ->
+                        new Workloads()
+                                .refusal("there is no workload \"%s\"".formatted(typed), typed));
     }
 
     public static TestedSystem system(String typed) {

@@ -1,0 +1,80 @@
+package dev.ordeal.systems.http;
+
+import dev.ordeal.nemesis.system.Address;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The requests of one client to one server, one at a time. It keeps its connection, follows no redirect, and never sends a request again.
+public final class HttpSession implements AutoCloseable {
+    private static final int MOST_BYTES = 16 << 20;
+
+    private final Address server;
+    private volatile @Nullable HttpConnection connection;
+
+    /// A request. Its path is encoded already.
+    public record Request(String method, String path, Map<String, String> headers, String body) {}
+
+    /// A response. The names of its headers ignore case.
+    public record Response(int status, Map<String, String> headers, String body) {}
+
+    public HttpSession(Address server) {
+        this.server = server;
+    }
+
+    /// Sends a request, and reads its whole response.
+    ///
+    /// @throws ConnectException if nothing was sent
+    public Response send(Request request, long deadlineNanos) throws IOException {
+        HttpConnection open = connected(deadlineNanos);
+        try {
+            HttpConnection.Response response =
+                    open.ask(
+                            request.method,
+                            request.path,
+                            request.headers,
+                            request.body.getBytes(StandardCharsets.UTF_8),
+                            deadlineNanos);
+            byte[] body = response.readNBytes(MOST_BYTES);
+            if (body.length == MOST_BYTES) {
+                throw new IOException("the response has 16 MiB or more");
+            }
+            if (response.isLast()) {
+                close();
+            }
+            return new Response(
+                    response.status, response.headers, new String(body, StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private HttpConnection connected(long deadlineNanos) throws ConnectException {
+        HttpConnection open = connection;
+        if (open == null || !open.isStillOpen()) {
+            close();
+            try {
+                open =
+                        new HttpConnection(
+                                server, Duration.ofNanos(deadlineNanos - System.nanoTime()));
+            } catch (IOException e) {
+                throw new ConnectException("no connection: " + e.getMessage());
+            }
+            connection = open;
+        }
+        return open;
+    }
+
+    @Override
+    public void close() {
+        HttpConnection open = connection;
+        connection = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package dev.ordeal.systems.operations;
+
+import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.Download;
+import dev.ordeal.systems.fetch.Fetched;
+import dev.ordeal.systems.sql.Jdbc;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+
+/// How clients log in to the database at a node's client port.
+public record Database(Driver driver, String name, String user, String password) {
+    public enum Driver {
+        POSTGRESQL("postgresql", "42.7.4", "BSD-2-Clause", "org.postgresql.Driver"),
+        /// Also for MySQL.
+        MARIADB("mariadb-java-client", "3.4.1", "LGPL-2.1", "org.mariadb.jdbc.Driver");
+
+        private final String artifact;
+        private final String version;
+        private final String licence;
+        private final String className;
+
+        Driver(String artifact, String version, String licence, String className) {
+            this.artifact = artifact;
+            this.version = version;
+            this.licence = licence;
+            this.className = className;
+        }
+
+        public Download download() {
+            return Fetched.pinned(Database.class, "jdbc-" + artifact, version, licence);
+        }
+    }
+
+    /// A connection that commits nothing by itself.
+    Connection connect(Address server) throws IOException, SQLException {
+        Properties properties = new Properties();
+        properties.putAll(Map.of("user", user, "password", password));
+        properties.putAll(
+                switch (driver) {
+                    // The server then converts a text to the type of its column.
+                    case POSTGRESQL ->
+                            Map.of(
+                                    "connectTimeout",
+                                    "5",
+                                    "socketTimeout",
+                                    "10",
+                                    "stringtype",
+                                    "unspecified",
+                                    "PGDBNAME",
+                                    name);
+                    case MARIADB ->
+                            Map.of(
+                                    "connectTimeout",
+                                    "5000",
+                                    "allowPublicKeyRetrieval",
+                                    "true",
+                                    "database",
+                                    name);
+                });
+        Path jar =
+                driver.download().folder().resolve(driver.artifact + "-" + driver.version + ".jar");
+        String url = "jdbc:%s://%s/".formatted(driver.name().toLowerCase(Locale.ROOT), server);
+        Connection connection = Jdbc.connect(jar, driver.className, url, properties);
+        connection.setAutoCommit(false);
+        return connection;
+    }
+}

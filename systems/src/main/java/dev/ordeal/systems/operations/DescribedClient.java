@@ -1,0 +1,144 @@
+package dev.ordeal.systems.operations;
+
+import dev.ordeal.checker.history.Result;
+import dev.ordeal.nemesis.client.Client;
+import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.systems.http.HttpSession;
+import dev.ordeal.systems.sql.Jdbc;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Carries out described operations at one node. It connects when an operation needs it.
+public final class DescribedClient implements Client {
+    private final Map<String, DescribedOperation> operations;
+    private final Address server;
+    private final @Nullable Database database;
+    private final HttpSession http;
+    private volatile @Nullable Connection sql;
+
+    /// Makes a client for operations by their names.
+    ///
+    /// @param database null: no operation has statements
+    public DescribedClient(
+            Map<String, DescribedOperation> operations,
+            @Nullable Database database,
+            Address server) {
+        this.operations = operations;
+        this.database = database;
+        this.server = server;
+        this.http = new HttpSession(server);
+    }
+
+    @Override
+    public Completion invoke(Operation operation, Duration timeout) throws IOException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        DescribedOperation described = described(operation.f());
+        Variables variables = new Variables(operation);
+        Completion completion =
+                described.isBuiltIn() && operation.f().equals(Operation.CAS)
+                        ? compareAndSet(operation, variables, deadline)
+                        : send(Objects.requireNonNull(described.call()), variables, deadline);
+        return described.isBuiltIn()
+                ? BuiltIn.answer(operation, completion, described.hasResult())
+                : completion;
+    }
+
+    private DescribedOperation described(String name) {
+        DescribedOperation described = operations.get(name);
+        if (described == null) {
+            throw new ClusterException(
+                    "the workload needs the operation " + name + ": add it to operations");
+        }
+        return described;
+    }
+
+    /// A refusal tells the judge that the expected value was not there. So it counts only where the server has compared exactly that.
+    private Completion compareAndSet(Operation cas, Variables variables, long deadline)
+            throws IOException {
+        DescribedOperation described = described(Operation.CAS);
+        Call ifAbsent = described.ifAbsent();
+        if (cas.expected() == null && ifAbsent != null) {
+            return send(ifAbsent, variables, deadline);
+        }
+        Call call = Objects.requireNonNull(described.call());
+        boolean byVersion = call.variables().contains(Variables.VERSION);
+        if (!byVersion && cas.expected() == null) {
+            // An empty {expected} could mean "whatever is there" to the server.
+            return new Completion.Failed("not sent: cas has no if_absent");
+        }
+        Optional<Completion> early =
+                byVersion ? readVersion(cas, variables, deadline) : Optional.empty();
+        if (early.isPresent()) {
+            return early.get();
+        }
+        Completion completion = send(call, variables, deadline);
+        return byVersion && completion instanceof Completion.Refused
+                ? new Completion.Failed("the version has changed")
+                : completion;
+    }
+
+    /// Reads the version of the expected value into the variables; that of an absent one is 0.
+    ///
+    /// @return the outcome of the compare-and-set, if it ends here
+    private Optional<Completion> readVersion(Operation cas, Variables variables, long deadline) {
+        variables.put(Variables.VERSION, 0);
+        Completion read;
+        try {
+            read =
+                    send(
+                            Objects.requireNonNull(described(Operation.READ).call()),
+                            variables,
+                            deadline);
+        } catch (IOException e) {
+            return Optional.of(
+                    new Completion.Failed("the version was not read: " + e.getMessage()));
+        }
+        if (!(BuiltIn.answer(Operation.read(cas.requiredKey()), read, true)
+                        instanceof Completion.Ok ok)
+                || !variables.has(Variables.VERSION)) {
+            return Optional.of(new Completion.Failed("read gave no version"));
+        }
+        return ok.seen().equals(new Result.Value(cas.expected()))
+                ? Optional.empty()
+                : Optional.of(new Completion.Refused(Completion.NO_VERSION));
+    }
+
+    private Completion send(Call call, Variables variables, long deadline) throws IOException {
+        return switch (call) {
+            case HttpCall request -> request.send(http, variables, deadline);
+            case SqlCall statements -> execute(statements, variables, deadline);
+        };
+    }
+
+    private Completion execute(SqlCall statements, Variables variables, long deadline)
+            throws IOException {
+        Connection connection = sql;
+        if (connection == null) {
+            try {
+                connection = Objects.requireNonNull(database).connect(server);
+            } catch (SQLException e) {
+                return new Completion.Failed("no connection: " + e.getMessage());
+            }
+            sql = connection;
+        }
+        return statements.execute(connection, variables, deadline);
+    }
+
+    @Override
+    public void close() {
+        http.close();
+        Connection connection = sql;
+        if (connection != null) {
+            Jdbc.close(connection);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package dev.ordeal.systems.operations;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.systems.http.HttpSession;
+import dev.ordeal.systems.http.JsonApi;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// An operation as an HTTP request.
+///
+/// @param body a text, or JSON
+public record HttpCall(
+        String method,
+        String path,
+        Map<String, String> headers,
+        JsonNode body,
+        Statuses statuses,
+        Reading reading)
+        implements Call {
+    private static final String CONTENT_TYPE = "Content-Type";
+    private static final int MOST_QUOTED = 200;
+
+    /// Where a response has what.
+    ///
+    /// @param result a JSON pointer; empty: the whole body
+    /// @param version a JSON pointer, or the name of a header; empty: there is none
+    public record Reading(String result, boolean isBase64, String version) {}
+
+    @Override
+    public Set<String> variables() {
+        return new TreeSet<>(Variables.namesIn(path + " " + headers.values() + " " + body));
+    }
+
+    /// Sends the request. The version in the response goes into the variables.
+    Completion send(HttpSession session, Variables variables, long deadlineNanos)
+            throws IOException {
+        HttpSession.Response response;
+        try {
+            response = session.send(request(variables), deadlineNanos);
+        } catch (ConnectException e) {
+            return new Completion.Failed(String.valueOf(e.getMessage()));
+        }
+        return switch (statuses.of(response).orElse(null)) {
+            case OK -> result(response, variables);
+            case ABSENT -> Completion.saw(null);
+            case REFUSED -> new Completion.Refused(Completion.NO_VERSION);
+            case FAIL -> new Completion.Failed(quoted(response));
+            case null -> new Completion.Unknown(quoted(response));
+        };
+    }
+
+    private HttpSession.Request request(Variables variables) {
+        Map<String, String> filled = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        headers.forEach((name, text) -> filled.put(name, variables.fill(text, HttpCall::inHeader)));
+        if (!body.isTextual() || body.asText().matches("(?s)\\s*(\\{\\s*[\"}]|[\\[\"]).*")) {
+            filled.putIfAbsent(CONTENT_TYPE, "application/json");
+        } else if (!body.asText().isEmpty()) {
+            filled.putIfAbsent(CONTENT_TYPE, "text/plain; charset=utf-8");
+        }
+        return new HttpSession.Request(
+                method,
+                variables.fill(path, HttpCall::inUrl),
+                filled,
+                body(variables, filled.getOrDefault(CONTENT_TYPE, "")));
+    }
+
+    private String body(Variables variables, String type) {
+        if (!body.isTextual()) {
+            return variables.fill(body).toString();
+        }
+        if (type.contains("json")) {
+            return variables.fill(body.asText(), HttpCall::inJson);
+        }
+        return variables.fill(
+                body.asText(), type.contains("urlencoded") ? HttpCall::inUrl : Variables::text);
+    }
+
+    private static String inUrl(@Nullable Object value) {
+        return URLEncoder.encode(Variables.text(value), StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    private static String inHeader(@Nullable Object value) {
+        String text = Variables.text(value);
+        return text.matches("[ -~]*") ? text : inUrl(text);
+    }
+
+    /// The quotes around a text are the user's.
+    private static String inJson(@Nullable Object value) {
+        String json = Variables.JSON.valueToTree(value).toString();
+        return value instanceof String ? json.substring(1, json.length() - 1) : json;
+    }
+
+    private Completion result(HttpSession.Response response, Variables variables) {
+        JsonNode json = parsed(response.body());
+        if (!reading.version.isEmpty()) {
+            variables.put(
+                    Variables.VERSION,
+                    reading.version.startsWith("/")
+                            ? Variables.JSON.convertValue(json.at(reading.version), Object.class)
+                            : response.headers().get(reading.version));
+        }
+        JsonNode result = json.at(reading.result);
+        if (result.isMissingNode()) {
+            return reading.result.isEmpty()
+                    ? Completion.done()
+                    : new Completion.Unknown("no " + reading.result + " in " + quoted(response));
+        }
+        return Completion.saw(
+                reading.isBase64 && result.isTextual()
+                        ? JsonApi.text(result)
+                        : Variables.JSON.convertValue(result, Object.class));
+    }
+
+    /// A body that is no JSON is a text, and an empty one is missing.
+    private static JsonNode parsed(String body) {
+        try {
+            return Variables.JSON.readTree(body);
+        } catch (JsonProcessingException e) {
+            return TextNode.valueOf(body.stripTrailing());
+        }
+    }
+
+    private static String quoted(HttpSession.Response response) {
+        String text =
+                ("HTTP " + response.status() + " " + response.body())
+                        .replaceAll("\\s+", " ")
+                        .strip();
+        return text.length() > MOST_QUOTED ? text.substring(0, MOST_QUOTED) + "…" : text;
+    }
+}

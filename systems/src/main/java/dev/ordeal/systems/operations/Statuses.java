@@ -1,0 +1,63 @@
+package dev.ordeal.systems.operations;
+
+import dev.ordeal.systems.http.HttpSession;
+import java.util.List;
+import java.util.Optional;
+
+/// What the responses to a request mean. A rule with a text goes before one with only a status, and `404` before `4xx`. A response without a rule, or with two
+/// that contradict each other, is unknown.
+public record Statuses(List<Rule> rules) {
+    public enum Meaning {
+        /// Done.
+        OK,
+        /// Done, and there is no value.
+        ABSENT,
+        /// Not done, because a condition was not met.
+        REFUSED,
+        /// Certainly not done.
+        FAIL
+    }
+
+    /// The meaning of some responses.
+    ///
+    /// @param status `404` or `4xx`
+    /// @param text that the body contains, whatever its white space
+    public record Rule(String status, String text, Meaning meaning) {
+        /// Reads `409`, `4xx` or `200 false`; empty if it is none of these.
+        public static Optional<Rule> parse(String typed, Meaning meaning) {
+            return typed.matches("[2-5](\\d\\d|xx)( .*)?")
+                    ? Optional.of(
+                            new Rule(typed.substring(0, 3), compact(typed.substring(3)), meaning))
+                    : Optional.empty();
+        }
+
+        private boolean matches(HttpSession.Response response) {
+            return Integer.toString(response.status()).startsWith(status.replace("x", ""))
+                    && (text.isEmpty() || compact(response.body()).contains(text));
+        }
+
+        private int precedence() {
+            return (text.isEmpty() ? 0 : 2) + (status.endsWith("xx") ? 0 : 1);
+        }
+
+        public boolean hasSameResponses(Rule other) {
+            return status.equals(other.status) && text.equals(other.text);
+        }
+
+        private static String compact(String text) {
+            return text.replaceAll("\\s", "");
+        }
+    }
+
+    Optional<Meaning> of(HttpSession.Response response) {
+        List<Rule> matching = rules.stream().filter(rule -> rule.matches(response)).toList();
+        int best = matching.stream().mapToInt(Rule::precedence).max().orElse(0);
+        List<Meaning> meanings =
+                matching.stream()
+                        .filter(rule -> rule.precedence() == best)
+                        .map(Rule::meaning)
+                        .distinct()
+                        .toList();
+        return meanings.size() == 1 ? Optional.of(meanings.getFirst()) : Optional.empty();
+    }
+}

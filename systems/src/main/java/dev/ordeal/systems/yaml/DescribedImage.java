@@ -1,0 +1,33 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.systems.fetch.DebianImage;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The key `docker`: the image of all nodes with `--cluster docker`.
+///
+/// @param build the directory of a Dockerfile; null: Debian with these packages
+record DescribedImage(@Nullable Path build, List<String> packages) {
+    static DescribedImage read(Section docker, Path here) {
+        Path build =
+                docker.optionalText("build").map(here::resolve).map(Path::normalize).orElse(null);
+        if (build != null && !Files.isRegularFile(build.resolve("Dockerfile"))) {
+            docker.problem("build", "docker.build: there is no " + build.resolve("Dockerfile"));
+        }
+        List<String> packages = build == null ? docker.texts("packages") : List.of();
+        if (!packages.stream().allMatch(name -> name.matches("[a-z0-9][a-z0-9.+-]*"))) {
+            docker.problem(
+                    "packages", "docker.packages has names of Debian packages, not " + packages);
+        }
+        docker.nothingElse();
+        return new DescribedImage(build, packages);
+    }
+
+    Path directory(String system) {
+        return build == null
+                ? DebianImage.installed("described-" + system, packages.toArray(String[]::new))
+                : build;
+    }
+}

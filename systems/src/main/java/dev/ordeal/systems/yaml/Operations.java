@@ -1,0 +1,240 @@
+package dev.ordeal.systems.yaml;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.systems.operations.BuiltIn;
+import dev.ordeal.systems.operations.Call;
+import dev.ordeal.systems.operations.Database;
+import dev.ordeal.systems.operations.DescribedOperation;
+import dev.ordeal.systems.operations.HttpCall;
+import dev.ordeal.systems.operations.SqlCall;
+import dev.ordeal.systems.operations.Variables;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The keys `operations` and `database`.
+final class Operations {
+    /// Carried out once, before all others, and not recorded.
+    static final String SETUP = TestedSystem.SETUP;
+
+    private static final Pattern RANGE = Pattern.compile("(-?\\d{1,18}) ?\\.\\. ?(-?\\d{1,18})");
+
+    private enum At {
+        START,
+        END
+    }
+
+    private final Section file;
+    private final Set<String> claimed;
+    private final List<String> clientServices;
+    private final boolean hasClient;
+    private final List<OwnLoad.Kind> first = new ArrayList<>();
+    private final List<OwnLoad.Kind> load = new ArrayList<>();
+    private final List<OwnLoad.Kind> last = new ArrayList<>();
+
+    final Map<String, DescribedOperation> byName;
+    final @Nullable Database database;
+
+    /// @param claimed the workloads under `claims`
+    /// @param clientServices the names of the services with a client port
+    Operations(Section file, Set<String> claimed, List<String> clientServices) {
+        this.file = file;
+        this.claimed = claimed;
+        this.clientServices = clientServices;
+        hasClient = file.has("client") || file.has("client_of");
+        byName = file.map("operations", this::operation);
+        database = file.section("database").map(Operations::database).orElse(null);
+        if (byName.values().stream()
+                .anyMatch(it -> it.call() instanceof SqlCall || it.ifAbsent() instanceof SqlCall)) {
+            file.require("database");
+        }
+        boolean isOnlyWorkload = file.has("operations") && claimed.isEmpty() && !file.has("tests");
+        if (load.isEmpty() && (isOnlyWorkload || !first.isEmpty() || !last.isEmpty())) {
+            file.problem("operations", "no operation belongs to the load: give one  weight: 1");
+        }
+    }
+
+    Optional<OwnLoad> load(Duration settle) {
+        return load.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new OwnLoad(first, load, last, settle, null));
+    }
+
+    /// The call of an operation; empty if a client program has to carry it out.
+    Optional<Call> call(String name) {
+        return Optional.ofNullable(byName.get(name)).map(DescribedOperation::call);
+    }
+
+    /// Whether only the user knows what the answers of an operation mean.
+    boolean isOwn(String name) {
+        DescribedOperation described = byName.get(name);
+        return described != null && !described.isBuiltIn();
+    }
+
+    /// Adds a problem if a claimed workload needs an operation that nobody carries out.
+    void requireClaimed(Set<String> lacking) {
+        for (String workload : hasClient ? Set.<String>of() : claimed) {
+            List<String> missing =
+                    BuiltIn.operations(workload).stream()
+                            .filter(name -> !byName.containsKey(name) && !lacking.contains(name))
+                            .toList();
+            if (!missing.isEmpty()) {
+                String otherwise =
+                        missing.contains(Operation.CAS)
+                                ? "; a system without cas says  lacks: [cas]"
+                                : "";
+                file.problem(
+                        "claims",
+                        "%s needs %s under operations%s"
+                                .formatted(workload, String.join(", ", missing), otherwise));
+            }
+        }
+    }
+
+    private DescribedOperation operation(Section all, String name) {
+        Section operation = all.section(name).orElseThrow();
+        Set<String> workloads =
+                claimed.stream()
+                        .filter(it -> BuiltIn.operations(it).contains(name))
+                        .collect(Collectors.toSet());
+        Map<String, OwnLoad.Drawn> values = operation.map("values", Operations::drawn);
+        List<String> variables = new ArrayList<>(List.of("key", OwnLoad.VALUE));
+        variables.addAll(
+                workloads.isEmpty() ? values.keySet() : BuiltIn.variables(name, workloads));
+        CallReader reader = new CallReader(name, workloads, variables);
+        Call call = reader.read(operation).orElse(null);
+        Call ifAbsent = null;
+        if (!workloads.isEmpty()) {
+            List.of("weight", "at", "values")
+                    .forEach(key ->
+                            operation.refuse(
+                                    key,
+                                    "%s belongs to a claimed workload, which draws it: leave out %s, or rename the operation"
+                                            .formatted(name, key)));
+            ifAbsent =
+                    name.equals(Operation.CAS) && call != null
+                            ? cas(all, operation, call, reader)
+                            : null;
+        } else if (!name.equals(SETUP)) {
+            plan(operation, name, call, values);
+        } else if (call != null && !call.variables().isEmpty()) {
+            all.problem(
+                    name,
+                    "setup has no key and no value: for each key, use another name and  at: start");
+        }
+        String service = service(operation);
+        operation.nothingElse();
+        if (!name.matches("[A-Za-z][\\w-]*") || (call == null && name.equals("close"))) {
+            all.problem(
+                    name,
+                    "an operation is named with letters, digits and dashes, and close ends a lane of the client program: rename \"%s\""
+                            .formatted(name));
+        } else if (call == null && !hasClient) {
+            all.problem(
+                    name,
+                    "%s needs http or sql, or the file a client: add  http: \"POST /orders/{key}\""
+                            .formatted(name));
+        }
+        return new DescribedOperation(
+                call, ifAbsent, service, !workloads.isEmpty(), operation.has("result"));
+    }
+
+    /// Checks that a compare-and-set has its condition, and reads its `if_absent`.
+    private static @Nullable Call cas(Section all, Section cas, Call call, CallReader reader) {
+        String key = call instanceof HttpCall ? "http" : "sql";
+        if (call.variables().contains(Variables.VERSION)) {
+            if (all.section(Operation.READ).filter(read -> read.has("version")).isEmpty()) {
+                cas.problem(
+                        key,
+                        "{version} comes from read: add  version: /POINTER  or  version: ETag  there");
+            }
+        } else if (!call.variables().contains(Variables.EXPECTED)) {
+            cas.problem(key, "cas needs {expected} or {version} for its condition");
+        }
+        return cas.section("if_absent")
+                .flatMap(section -> {
+                    Optional<Call> other = reader.read(section);
+                    section.nothingElse();
+                    return other;
+                })
+                .orElse(null);
+    }
+
+    private void plan(
+            Section operation,
+            String name,
+            @Nullable Call call,
+            Map<String, OwnLoad.Drawn> values) {
+        Optional<At> at = operation.choice("at", At.class);
+        int weight = operation.number("weight", 0, 1_000_000).orElse(at.isPresent() ? 0 : 1);
+        boolean takesValue = call == null ? weight > 0 : call.variables().contains(OwnLoad.VALUE);
+        OwnLoad.Kind kind = new OwnLoad.Kind(name, weight, takesValue, values);
+        at.ifPresent(when -> (when == At.START ? first : last).add(kind));
+        if (weight > 0) {
+            load.add(kind);
+        }
+    }
+
+    private String service(Section operation) {
+        Optional<String> service = operation.optionalText("service");
+        if (service.isPresent() && !clientServices.contains(service.get())) {
+            operation.problem(
+                    "service",
+                    "there is no service \"%s\" with a client port".formatted(service.get()));
+        }
+        return service.orElse("");
+    }
+
+    private static OwnLoad.Drawn drawn(Section values, String name) {
+        JsonNode typed = values.json(name).orElseThrow();
+        Matcher range = RANGE.matcher(typed.asText());
+        if (!name.matches("(?!key$|value$)[A-Za-z]\\w*")) {
+            values.problem(
+                    name,
+                    "a value is named with letters and digits, and not key or value: rename \"%s\""
+                            .formatted(name));
+        } else if (typed.isArray()
+                && !typed.isEmpty()
+                && typed.valueStream().noneMatch(JsonNode::isNull)) {
+            ObjectMapper json = new ObjectMapper();
+            return new OwnLoad.Drawn.OneOf(
+                    typed.valueStream()
+                            .map(choice -> json.convertValue(choice, Object.class))
+                            .toList());
+        } else if (range.matches()
+                && Long.parseLong(range.group(1)) <= Long.parseLong(range.group(2))) {
+            return new OwnLoad.Drawn.Between(
+                    Long.parseLong(range.group(1)), Long.parseLong(range.group(2)));
+        } else if (!typed.asText().equals("key")) {
+            values.problem(
+                    name,
+                    "%s is a range such as 1..5, a list to choose from, or key; not %s"
+                            .formatted(name, typed));
+        }
+        return new OwnLoad.Drawn.OtherKey();
+    }
+
+    private static Database database(Section section) {
+        section.require("driver");
+        Database database =
+                new Database(
+                        section.choice("driver", Database.Driver.class)
+                                .orElse(Database.Driver.POSTGRESQL),
+                        section.text("name"),
+                        section.text("user"),
+                        section.optionalText("password").orElse(""));
+        section.nothingElse();
+        return database;
+    }
+}
