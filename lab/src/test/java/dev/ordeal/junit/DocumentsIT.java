@@ -240,6 +240,24 @@ final class DocumentsIT {
     }
 
     @Test
+    @Tag("nightly")
+    void theShopSellsAndChargesTwice() throws Exception {
+        needs("node");
+        needs("redis-server");
+        needsVirtualTime();
+        carryOut(example("A shop"));
+    }
+
+    @Test
+    @Tag("nightly")
+    void theWalletLosesAnUpdate() throws Exception {
+        needs("pg_lsclusters");
+        needs("pytest-3");
+        needsVirtualTime();
+        carryOut(example("A wallet"));
+    }
+
+    @Test
     void theProjectWithJUnitFailsAsItsPageShows() throws Exception {
         List<Block> blocks = example("A project with JUnit");
         try (Stream<Path> files = Files.walk(shell.directory().resolve("junit"))) {

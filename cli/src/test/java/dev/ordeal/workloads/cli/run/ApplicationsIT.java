@@ -1,0 +1,183 @@
+package dev.ordeal.workloads.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.nemesis.cluster.Command;
+import dev.ordeal.nemesis.jvm.LinuxCluster;
+import dev.ordeal.nemesis.netns.NetnsCluster;
+import dev.ordeal.workloads.cli.Main;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Whole applications from their descriptions: those of `examples`, and variants of them.
+final class ApplicationsIT {
+    private static final Path EXAMPLES = Path.of(System.getProperty("ordeal.home"), "examples");
+
+    @TempDir private Path directory;
+
+    private void copy(String example, String... programs) throws IOException {
+        assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
+        for (String program : programs) {
+            assumeTrue(
+                    Command.find(program, System.getenv("PATH")).isPresent(),
+                    program + " is not installed");
+        }
+        try (Stream<Path> files = Files.list(EXAMPLES.resolve(example))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, directory.resolve(file.getFileName()));
+            }
+        }
+    }
+
+    private Path description() {
+        return directory.resolve("ordeal.yaml");
+    }
+
+    private void change(String old, String replacement) throws IOException {
+        assertThat(description()).content().contains(old);
+        Files.writeString(description(), Files.readString(description()).replace(old, replacement));
+    }
+
+    private String run(int exitCode, String arguments) {
+        List<String> words = new ArrayList<>(List.of(("run " + arguments).split(" ")));
+        words.addAll(
+                List.of(
+                        "--system",
+                        description().toString(),
+                        "--results",
+                        directory.resolve("results").toString()));
+        StringWriter printed = new StringWriter();
+        PrintWriter out = new PrintWriter(printed, true);
+        int code = Main.commandLine().setOut(out).setErr(out).execute(words.toArray(String[]::new));
+        assertThat(code).as("%s", printed).isEqualTo(exitCode);
+        return printed.toString();
+    }
+
+    private Path record() {
+        return directory.resolve("results/latest");
+    }
+
+    @Test
+    void theShopHasTwoBugsUntilTheyAreFixed() throws IOException {
+        copy("shop", "node", "redis-server");
+        String load = "operations --time 8s --keys 3 --seed 1 --faults pause:api,kill:worker";
+        assertThat(run(1, load))
+                .contains("both got piece", "was paid 2 times")
+                .containsPattern("on api-. +order k.*\\n.*on api-. +order k");
+        change("FIXES: none", "FIXES: 'fence,dedupe'");
+        assertThat(run(0, load)).contains("pieces have one buyer each");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"virtual", "netns"})
+    void commandsRunAmongTheServices(String cluster) throws IOException {
+        assumeTrue(
+                !cluster.equals("netns") || NetnsCluster.whyNot().isEmpty(),
+                "no network namespaces here");
+        copy("shop", "node", "redis-server");
+        change(
+                "ports: [6379]",
+                "ports: [6379]\n    ready: [redis-cli, ping]\n    leader: [redis-cli, ping]");
+        change(
+                "checks: {sales: [node, check.js]}",
+                """
+                tests:
+                  first: [redis-cli, -h, redis, set, count, "100"]
+                  load: {count: [redis-cli, -h, redis, incr, count], resolve: [bash, -c, "</dev/tcp/api/8000 && </dev/tcp/{id}/{client}"]}
+                  last: [sh, -c, "test $(redis-cli -h redis get count) -gt 100"]
+                """);
+        assertThat(
+                        run(
+                                0,
+                                "tests --time 4s --seed 1 --faults partition:one:worker,pause:leader --cluster "
+                                        + cluster))
+                .contains("passed, 0 could not tell");
+    }
+
+    @Test
+    @Tag("docker")
+    void theyDoSoInContainers() throws IOException {
+        commandsRunAmongTheServices("docker");
+    }
+
+    @Test
+    void anOperationGoesToItsService() throws IOException {
+        copy("shop", "node", "redis-server");
+        change(
+                "  worker:\n",
+                "  office: {start: [node, api.js], ports: {client: 8000}}\n  worker:\n");
+        change("fail: [409]", "fail: [409]\n    service: api");
+        change("at: end", "at: end\n    service: office");
+        run(0, "operations --time 1s --seed 1");
+        assertThat(Histories.readWritten(record().resolve("history.jsonl")).operations())
+                .extracting(it -> it.f() + " " + it.node())
+                .containsOnly("order api-1", "order api-2", "payments office");
+    }
+
+    @Test
+    void pytestFindsTheLostUpdateOfTheWallet() throws IOException {
+        copy("wallet", "pg_lsclusters", "pytest-3");
+        String load = "tests --time 4s --seed 1 --faults pause:api";
+        assertThat(run(1, load))
+                .contains(
+                        "the test command \"load\" failed with exit code 1", "the books are wrong");
+        change("ROW_LOCKS: \"off\"", "ROW_LOCKS: \"on\"");
+        run(0, load + ",kill:db");
+    }
+
+    @Test
+    void statementsGiveACounterAndARegister() throws IOException {
+        copy("wallet", "pg_lsclusters");
+        Files.writeString(
+                description(),
+                """
+                name: sql
+                services: {db: {start: [sh, postgres.sh, "{data}"], ports: {client: 5432}}}
+                database: {driver: postgresql, name: postgres, user: postgres}
+                log: {allowed: [FATAL]}
+                claims: {counter: linearizable, register: linearizable}
+                operations:
+                  setup: {sql: "create table if not exists t (key text primary key, n bigint)"}
+                  read: {sql: "select n from t where key = {key}"}
+                  write: {sql: "insert into t values ({key}, {value}) on conflict (key) do update set n = {value}"}
+                  cas:
+                    sql: update t set n = {value} where key = {key} and n = {expected}
+                    if_absent: {sql: "insert into t values ({key}, {value})", refused: 23505}
+                  increment:
+                    sql:
+                      - insert into t values ({key}, 0) on conflict do nothing
+                      - select n as old from t where key = {key}
+                      - update t set n = {old} + {value} where key = {key}
+                """);
+        assertThat(
+                        run(
+                                0,
+                                "register --time 3s --keys 2 --clients 5 --seed 1 --faults kill:db,network:reset"))
+                .containsPattern("cas +[1-9]");
+        assertThat(run(1, "counter --time 1s --keys 1 --clients 5 --seed 1"))
+                .containsPattern("violated +linearizable counter");
+    }
+
+    @Test
+    void consulNeedsNoClientProgram() throws IOException {
+        copy("consul", "consul");
+        String load =
+                "register --cluster virtual --time 6s --rate 60 --keys 2 --seed 1 --faults partition:one";
+        assertThat(run(0, load)).containsPattern("cas +[1-9]");
+        change("?consistent", "?stale");
+        assertThat(run(1, load)).containsPattern("violated +linearizable register");
+    }
+}
