@@ -275,6 +275,7 @@ final class ClientProgram implements AutoCloseable {
             }
             long id = ids.incrementAndGet();
             open.put(id, answer);
+            hurryAfterGarbage();
             lines.add(request.put("id", id) + "\n");
             if (over) {
                 over("the client program ended");
@@ -340,11 +341,16 @@ final class ClientProgram implements AutoCloseable {
             note("ordeal: this is no answer: " + line);
             if (garbage == null) {
                 garbage = line.length() > 80 ? line.substring(0, 80) + "…" : line;
-                if (!answered) {
-                    JsonNode none = none("the client program printed something else");
-                    long millis = AFTER_GARBAGE.toMillis();
-                    open.values().forEach(it -> it.completeOnTimeout(none, millis, MILLISECONDS));
-                }
+                hurryAfterGarbage();
+            }
+        }
+
+        /// The line may come before the first operation is open, or after.
+        private void hurryAfterGarbage() {
+            if (garbage != null && !answered) {
+                JsonNode none = none("the client program printed something else");
+                long millis = AFTER_GARBAGE.toMillis();
+                open.values().forEach(it -> it.completeOnTimeout(none, millis, MILLISECONDS));
             }
         }
 
