@@ -5,9 +5,6 @@ import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.systems.http.Http;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,14 +36,11 @@ record Question(boolean isUrl, List<Template> words, UserCommands commands) {
     }
 
     private static Optional<String> request(String url, Duration timeout) throws IOException {
-        HttpRequest.Builder request;
         try {
-            request = HttpRequest.newBuilder(URI.create(url));
+            return Http.probe(URI.create(url), timeout);
         } catch (IllegalArgumentException e) {
             throw new IOException("\"" + url + "\" is no address: " + e.getMessage(), e);
         }
-        HttpResponse<String> response = Http.send(request, BodyHandlers.ofString(), timeout);
-        return response.statusCode() / 100 == 2 ? Optional.of(response.body()) : Optional.empty();
     }
 
     /// The output of a program that ends with exit code 0.
