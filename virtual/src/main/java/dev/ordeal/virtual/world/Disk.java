@@ -67,6 +67,10 @@ public final class Disk {
         return strictness.effects();
     }
 
+    Stream<SplittableRandom> generators() {
+        return Stream.of(random, strictness.random);
+    }
+
     private interface Work {
         void run() throws IOException;
     }

@@ -321,7 +321,7 @@ public final class Endpoint {
         }
         if (written != null) {
             written.add(bytes);
-            if (out.isCut()) {
+            if (out.delays()) {
                 written.trouble = Message.Trouble.HELD;
             }
         }
@@ -394,6 +394,18 @@ public final class Endpoint {
 
     public boolean isClosed() {
         return closed;
+    }
+
+    void withhold(boolean on) {
+        out.withhold(on);
+    }
+
+    public boolean isLocal() {
+        return peer != null && peer.node.host == node.host;
+    }
+
+    public boolean leadsToWatched() {
+        return peer != null && peer.node.isWatched;
     }
 
     /// Nothing that this end sends from now on arrives.

@@ -1,7 +1,10 @@
 package dev.ordeal.virtual.world;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /// One direction between two machines. It loses nothing of a live connection: what cannot pass waits, as TCP sends again until an
 /// answer comes. Connections that wait for a quarter of an hour break, as they do on Linux (`tcp_retries2`).
@@ -11,9 +14,9 @@ final class Link {
     private record Held(Lane lane, Node to, Runnable arrival) {}
 
     private final Scheduler scheduler;
-    private final SplittableRandom random;
+    final SplittableRandom random;
     private final ArrayDeque<Held> held = new ArrayDeque<>();
-    private final long usualNanos;
+    long usualNanos;
     private boolean cut;
     private int cuts;
     private long extraNanos;
@@ -72,6 +75,9 @@ final class Link {
         private long heldSince;
         private long lastArrival;
 
+        /// What waits although the link is open; null: nothing has to.
+        private @Nullable List<Held> withheld;
+
         /// How long something may wait; 0: as long as usual.
         long patienceNanos;
 
@@ -93,7 +99,21 @@ final class Link {
             return held > 0;
         }
 
+        void withhold(boolean on) {
+            List<Held> waiting = withheld == null ? List.of() : withheld;
+            withheld = on ? new ArrayList<>() : null;
+            waiting.forEach(message -> carry(message.to, message.arrival));
+        }
+
+        boolean delays() {
+            return cut || withheld != null;
+        }
+
         void carry(Node to, Runnable arrival) {
+            if (withheld != null) {
+                withheld.add(new Held(this, to, arrival));
+                return;
+            }
             if (!cut) {
                 deliver(to, arrival);
                 return;
@@ -121,6 +141,7 @@ final class Link {
 
         /// Forgets what waits: the connection is broken.
         void forget() {
+            withheld = null;
             if (held > 0) {
                 Link.this.held.removeIf(each -> each.lane == this);
                 held = 0;

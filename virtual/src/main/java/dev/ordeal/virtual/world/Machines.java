@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// All machines of a world: their names and addresses, which of them a packet reaches, and the links between them.
@@ -132,5 +135,11 @@ final class Machines {
         long own = seed ^ ((long) name.hashCode() << 20);
         long usual = from == to ? LOCAL_NANOS : USUAL_NANOS;
         return links.computeIfAbsent(name, each -> new Link(scheduler, own, usual));
+    }
+
+    Stream<SplittableRandom> generators() {
+        return Stream.concat(
+                hosts.values().stream().flatMap(host -> host.disk.generators()),
+                new TreeMap<>(links).values().stream().map(link -> link.random));
     }
 }

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The simulated network. Every node is a machine with a name and addresses of its own, and links between machines can be cut and slowed.
@@ -87,6 +89,15 @@ public final class Network {
     /// Delays everything in one direction by this much more than usual; zero ends it.
     public void delay(Node from, Node to, Duration extra) {
         link(from.host, to.host).delay(extra.toNanos());
+    }
+
+    /// Sets how long something takes in one direction on average.
+    public void setLatency(Host from, Host to, long nanos) {
+        link(from, to).usualNanos = nanos;
+    }
+
+    Stream<SplittableRandom> generators() {
+        return machines.generators();
     }
 
     /// Lets connections to a machine break after a request has arrived, and before the client has its answer; 0 ends it.

@@ -16,6 +16,10 @@ public class Node {
 
     boolean dead;
     boolean paused;
+    boolean isAtBreakpoint;
+
+    /// Whether what it does gives [Events].
+    public boolean isWatched;
 
     protected Node(Host host, SplittableRandom random) {
         this.host = host;

@@ -186,7 +186,7 @@ public final class Scheduler {
         if (strand.node.dead) {
             return;
         }
-        if (strand.node.paused) {
+        if (strand.node.paused || strand.node.isAtBreakpoint || strand.isStarved) {
             held.add(strand);
             return;
         }

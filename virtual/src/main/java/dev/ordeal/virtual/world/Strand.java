@@ -4,6 +4,7 @@ package dev.ordeal.virtual.world;
 public abstract class Strand {
     public final Node node;
     public final int number;
+    boolean isStarved;
 
     /// @param number from [Scheduler#newNumber]
     protected Strand(Node node, int number) {
@@ -23,6 +24,13 @@ public abstract class Strand {
 
     /// Its process has ended while it waited: it never runs again.
     protected void killed() {}
+
+    /// It gets no processor for a while.
+    protected void starved() {}
+
+    public final boolean isStarved() {
+        return isStarved;
+    }
 
     /// As its program calls it.
     protected abstract String name();

@@ -2,6 +2,7 @@ package dev.ordeal.virtual.world;
 
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /// One run in virtual time: its clock, its chance, its processes and their network, all from one seed. It has no threads of its own: whoever
 /// acts on it does so in a step of a [Strand], in a timer, or before the run.
@@ -16,11 +17,14 @@ public final class World {
     private final Trace trace = new Trace();
     public final Scheduler scheduler;
     public final Network net;
+    public final Events events;
+    private long usualSyncNanos = SYNC_NANOS;
 
     public World(long seed) {
         order = new SplittableRandom(seed);
         seeds = order.split();
         scheduler = new Scheduler(order, trace);
+        events = new Events(scheduler);
         net = new Network(scheduler, seeds.nextLong());
         // The machine of whoever tests has the first address, which programs would take for that of
         // the whole network.
@@ -41,7 +45,20 @@ public final class World {
 
     /// Draws how long a disk takes for a sync.
     public long syncNanos() {
-        return SYNC_NANOS / 2 + order.nextLong(SYNC_NANOS);
+        return usualSyncNanos / 2 + order.nextLong(usualSyncNanos);
+    }
+
+    /// Sets how long a sync takes on average.
+    public void setSyncNanos(long nanos) {
+        usualSyncNanos = nanos;
+    }
+
+    /// From now on the scheduler, the links, the disks and new processes draw other numbers.
+    public void reseed(long seed) {
+        SplittableRandom skips = new SplittableRandom(seed);
+        Stream.concat(Stream.of(order, seeds), net.generators())
+                .forEach(generator ->
+                        generator.nextBytes(new byte[Long.BYTES * skips.nextInt(1, 1_000)]));
     }
 
     // Time

@@ -7,10 +7,12 @@ import static dev.ordeal.virtual.kernel.abi.Poll.POLLERR;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Memory.Iovec;
+import dev.ordeal.virtual.world.Endpoint;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// What a descriptor of a program stands for, where its calls are answered here. Several descriptors can share one, also of several
 /// processes; it is closed with the last of them.
@@ -27,6 +29,11 @@ public abstract class FileDescription {
 
     /// What a poll would say: a sum of `POLLIN` and its relatives.
     public abstract int ready();
+
+    /// The TCP connection behind it; null if there is none.
+    public @Nullable Endpoint endpoint() {
+        return null;
+    }
 
     public boolean hasFailed() {
         return (ready() & POLLERR) != 0;

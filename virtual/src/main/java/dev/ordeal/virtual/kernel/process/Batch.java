@@ -8,6 +8,7 @@ import dev.ordeal.virtual.kernel.fd.FdTable;
 import dev.ordeal.virtual.kernel.host.Launcher;
 import dev.ordeal.virtual.kernel.host.Scratch;
 import dev.ordeal.virtual.kernel.host.SharedMemory;
+import dev.ordeal.virtual.world.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +130,8 @@ public final class Batch {
                 Result done =
                         call == SystemCall.READ.number
                                 ? socket.skip(answer)
-                                : socket.writeBytes(
+                                : write(
+                                        socket,
                                         SHARED.bytes(BYTES + SHARED.getInt(at + 12), answer));
                 if (done.raw() != answer) {
                     throw new IllegalStateException(
@@ -139,5 +141,17 @@ public final class Batch {
             process.program.traceCall(call, answer);
         }
         return count;
+    }
+
+    private Result write(Batchable socket, byte[] bytes) {
+        Program program = process.program;
+        Endpoint connection = socket.endpoint();
+        if (program.isWatched && program.events().areWanted() && connection != null) {
+            String kind = EventKinds.ofMessage(connection, bytes, bytes.length);
+            if (kind != null) {
+                var unused = program.events().report(program, kind);
+            }
+        }
+        return socket.writeBytes(bytes);
     }
 }

@@ -89,6 +89,9 @@ public final class GoSysmon {
     }
 
     private static boolean isStuck(LinuxThread thread) {
+        if (thread.isStarved()) {
+            return true;
+        }
         return thread.hasWaited()
                 && thread.call != SystemCall.FUTEX
                 && thread.call != SystemCall.EPOLL_PWAIT

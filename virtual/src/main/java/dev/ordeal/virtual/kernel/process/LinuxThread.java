@@ -105,6 +105,7 @@ public final class LinuxThread extends Strand {
 
     private long countedUntil;
     private boolean over;
+    final CallWatch watch = new CallWatch(this);
 
     LinuxThread(LinuxProcess process, int hostTid) {
         super(process.program, process.program.newNumber());
@@ -122,6 +123,11 @@ public final class LinuxThread extends Strand {
             process.program.timeSlice().take(this);
             countWork();
         }
+    }
+
+    @Override
+    protected void starved() {
+        process.sysmon.onBlocked(this);
     }
 
     /// Adds the virtual time of its turn so far to its work, and to that of its process.

@@ -20,6 +20,7 @@ import dev.ordeal.virtual.kernel.host.Launcher;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.SeccompNotifier;
 import dev.ordeal.virtual.world.Equipment;
+import dev.ordeal.virtual.world.Events;
 import dev.ordeal.virtual.world.Network;
 import dev.ordeal.virtual.world.Node;
 import dev.ordeal.virtual.world.Timers;
@@ -155,6 +156,10 @@ public abstract class Program extends Node {
 
     public int socket() {
         return notifier.socket();
+    }
+
+    Events events() {
+        return world.events;
     }
 
     public Network network() {

@@ -5,6 +5,7 @@ import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 
+import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
 import dev.ordeal.virtual.kernel.host.Memory;
@@ -55,6 +56,10 @@ public final class TimeSlice {
         turnEnds = false;
         for (int turn = program.random.nextInt(LONGEST_TURN); ; turn--) {
             program.advanceClock(CALL_NANOS);
+            if (thread.watch.stopAtBreakpoint()) {
+                thread.ready();
+                return;
+            }
             if (++answered % CALLS_BETWEEN_LOOKS == 0) {
                 program.checkMemory();
             }
@@ -71,7 +76,11 @@ public final class TimeSlice {
             }
             program.traceCall(thread.call.number, answer.raw());
             Batch batch = thread.process.batch;
-            if (batch != null && answer != BY_KERNEL && !turnEnds && !thread.isHeld) {
+            if (batch != null
+                    && answer != BY_KERNEL
+                    && !turnEnds
+                    && !thread.isHeld
+                    && thread.watch.allowsBatch()) {
                 batch.open(thread, turn);
             }
             boolean hasCalled = resume(thread, answer);
@@ -102,6 +111,9 @@ public final class TimeSlice {
     }
 
     private Result answer(LinuxThread thread) {
+        if (thread.watch.failsCall()) {
+            return Errno.EIO;
+        }
         try {
             Result result = program.dispatch(thread);
             return result == BLOCKED ? Interruption.of(thread) : result;

@@ -481,4 +481,9 @@ final class TcpSocket extends Socket implements Batchable {
             }
         }
     }
+
+    @Override
+    public @Nullable Endpoint endpoint() {
+        return connection;
+    }
 }

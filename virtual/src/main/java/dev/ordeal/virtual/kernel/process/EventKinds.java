@@ -1,0 +1,111 @@
+package dev.ordeal.virtual.kernel.process;
+
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CREAT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ordeal.virtual.kernel.abi.Structs.Msghdr;
+import dev.ordeal.virtual.kernel.fd.Console;
+import dev.ordeal.virtual.kernel.fd.FileDescription;
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.Memory;
+import dev.ordeal.virtual.kernel.host.Memory.Iovec;
+import dev.ordeal.virtual.world.Endpoint;
+import dev.ordeal.virtual.world.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Which [Event] a system call is, before it is carried out.
+final class EventKinds {
+    private static final int LINE_BYTES = 300;
+
+    private EventKinds() {}
+
+    /// Null if the thread's call is none.
+    static @Nullable String of(LinuxThread thread) {
+        try {
+            return ofValid(thread);
+        } catch (Memory.BadAddress | Memory.Gone e) {
+            return null; // Its handler finds that, too.
+        }
+    }
+
+    private static @Nullable String ofValid(LinuxThread thread) {
+        Memory memory = thread.memory();
+        long first = thread.arguments[0];
+        long second = thread.arguments[1];
+        long third = thread.arguments[2];
+        return switch (thread.call) {
+            case WRITE, SENDTO -> ofWrite(thread, () -> Iovec.single(second, third));
+            case WRITEV -> ofWrite(thread, () -> memory.iovecs(second, (int) third));
+            case SENDMSG ->
+                    ofWrite(
+                            thread,
+                            () ->
+                                    memory.iovecs(
+                                            memory.i64(second + Msghdr.MSG_IOV),
+                                            memory.i32(second + Msghdr.MSG_IOVLEN)));
+            case PWRITE64, PWRITEV, PWRITEV2 -> ofOpenFile("write", thread);
+            case FSYNC, FDATASYNC -> ofOpenFile("fsync", thread);
+            case FTRUNCATE, FALLOCATE -> ofOpenFile("truncate", thread);
+            case MSYNC -> "fsync mapping";
+            case RENAME -> ofPath("rename", memory.text(second));
+            case RENAMEAT, RENAMEAT2 -> ofPath("rename", memory.text(thread.arguments[3]));
+            case UNLINK -> ofPath("unlink", memory.text(first));
+            case UNLINKAT -> ofPath("unlink", memory.text(second));
+            case OPEN -> (second & O_CREAT) == 0 ? null : ofPath("create", memory.text(first));
+            case OPENAT -> (third & O_CREAT) == 0 ? null : ofPath("create", memory.text(second));
+            default -> null;
+        };
+    }
+
+    private static @Nullable String ofWrite(LinuxThread thread, Supplier<List<Iovec>> buffers) {
+        FileDescription description = thread.process.fds.get((int) thread.arguments[0]);
+        if (description == null) {
+            return ofOpenFile("write", thread);
+        }
+        if (description instanceof Console) {
+            String text = new String(head(thread, buffers.get(), LINE_BYTES), UTF_8);
+            String words = Shapes.ofLine(text.lines().findFirst().orElse(""));
+            return words.isEmpty() ? null : Event.LOG + " " + words;
+        }
+        Endpoint connection = description.endpoint();
+        if (connection == null) {
+            return null;
+        }
+        List<Iovec> sent = buffers.get();
+        return ofMessage(connection, head(thread, sent, Shapes.HEAD_BYTES), Memory.size(sent));
+    }
+
+    /// Null for what stays on the machine.
+    static @Nullable String ofMessage(Endpoint connection, byte[] head, int size) {
+        if (size == 0 || connection.isLocal()) {
+            return null;
+        }
+        return (connection.leadsToWatched() ? Event.SEND : Event.ANSWER)
+                + " "
+                + Shapes.ofMessage(head, size);
+    }
+
+    private static byte[] head(LinuxThread thread, List<Iovec> buffers, int most) {
+        List<Iovec> parts = new ArrayList<>();
+        int left = most;
+        for (int i = 0; i < buffers.size() && left > 0; i++) {
+            parts.add(new Iovec(buffers.get(i).address(), Math.min(left, buffers.get(i).size())));
+            left -= parts.getLast().size();
+        }
+        return thread.memory().gather(parts);
+    }
+
+    private static @Nullable String ofOpenFile(String verb, LinuxThread thread) {
+        String path =
+                Linux.readlink(
+                        "/proc/" + thread.process.hostPid + "/fd/" + (int) thread.arguments[0]);
+        return thread.process.program.paths.isOnDisk(path) ? ofPath(verb, path) : null;
+    }
+
+    private static String ofPath(String verb, String path) {
+        return verb + " " + Shapes.ofPath(path);
+    }
+}

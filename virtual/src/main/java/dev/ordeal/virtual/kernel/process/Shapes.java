@@ -1,0 +1,101 @@
+package dev.ordeal.virtual.kernel.process;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+
+/// Takes out of names, lines and messages what differs from time to time, so that events of one sort have one kind.
+final class Shapes {
+    /// So much of a message decides.
+    static final int HEAD_BYTES = 32;
+
+    private static final int MOST_WORDS = 12;
+    private static final int MESSAGE_WORDS = 3;
+    private static final int TAG_BYTES = 8;
+
+    /// Letters from `a` to `f` alone are a number from this length on.
+    private static final int SHORTEST_HEX = 4;
+
+    private Shapes() {}
+
+    /// `#-#.wal` for `/data/00a1-0007.wal`, and `seg#` for `seg12`.
+    static String ofPath(String path) {
+        StringBuilder shape = new StringBuilder();
+        for (int at = path.lastIndexOf('/') + 1; at < path.length(); ) {
+            int end = Math.max(at + 1, endOfWord(path, at));
+            String word = path.substring(at, end);
+            shape.append(isNumber(word) ? stem(word) + "#" : word.charAt(0) <= ' ' ? "_" : word);
+            at = end;
+        }
+        return shape.toString();
+    }
+
+    /// The small letters before the digits with which a word ends; empty if it has another form.
+    private static String stem(String word) {
+        int end = word.length();
+        while (end > 0 && Character.isDigit(word.charAt(end - 1))) {
+            end--;
+        }
+        String stem = word.substring(0, end);
+        return !isHex(stem) && stem.chars().allMatch(Character::isLowerCase) ? stem : "";
+    }
+
+    /// The first words without digits.
+    static String ofLine(String line) {
+        return words(line, MOST_WORDS);
+    }
+
+    /// The first words of a text, or else the small ones of the first bytes, which mostly are tags; and the order of its size.
+    static String ofMessage(byte[] head, int size) {
+        int length = Math.min(head.length, HEAD_BYTES);
+        boolean isText = true;
+        for (int i = 0; i < length; i++) {
+            isText &= head[i] >= ' ' || head[i] == '\r' || head[i] == '\n';
+        }
+        StringBuilder shape = new StringBuilder();
+        if (isText) {
+            shape.append(words(new String(head, 0, length, ISO_8859_1), MESSAGE_WORDS));
+        } else {
+            for (int i = 0; i < Math.min(length, TAG_BYTES); i++) {
+                shape.append(head[i] >= 0 && head[i] < 16 ? Character.forDigit(head[i], 16) : '.');
+            }
+        }
+        return shape.append(" <").append(2L * Integer.highestOneBit(size)).toString().strip();
+    }
+
+    private static String words(String text, int most) {
+        List<String> words = new ArrayList<>();
+        for (int at = 0; at < text.length() && words.size() < most; ) {
+            int end = endOfWord(text, at);
+            String word = text.substring(at, end);
+            if (word.length() > 1 && !isNumber(word)) {
+                words.add(word);
+            }
+            at = end + 1;
+        }
+        return String.join(" ", words);
+    }
+
+    private static int endOfWord(String text, int from) {
+        int end = from;
+        while (end < text.length() && Character.isLetterOrDigit(text.charAt(end))) {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean isNumber(String word) {
+        for (int i = 0; i < word.length(); i++) {
+            if (Character.isDigit(word.charAt(i))) {
+                return true;
+            }
+        }
+        return word.length() >= SHORTEST_HEX && isHex(word);
+    }
+
+    private static boolean isHex(String word) {
+        return word.chars().allMatch(HexFormat::isHexDigit);
+    }
+}

@@ -1,0 +1,76 @@
+package dev.ordeal.virtual.world;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The events of the watched programs. To watch draws nothing and sets no timer, so a run stays the same until a [Breakpoint] is hit.
+public final class Events {
+    private static final int MOST = 200_000;
+
+    private final Scheduler scheduler;
+    private final List<Event> recorded = new ArrayList<>();
+    private final List<Breakpoint> armed = new ArrayList<>();
+    private int armedAtMessages;
+    private boolean isRecording;
+
+    Events(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    /// Keeps the events from now on, up to 200,000.
+    public void record() {
+        isRecording = true;
+    }
+
+    public List<Event> recorded() {
+        return Collections.unmodifiableList(recorded);
+    }
+
+    public boolean areWanted() {
+        return isRecording || !armed.isEmpty();
+    }
+
+    public boolean mayStopAtMessage() {
+        return armedAtMessages > 0;
+    }
+
+    public void arm(Breakpoint breakpoint) {
+        armed.add(breakpoint);
+        armedAtMessages += Event.isMessage(breakpoint.kind) ? 1 : 0;
+    }
+
+    public void disarm(Breakpoint breakpoint) {
+        if (armed.remove(breakpoint) && Event.isMessage(breakpoint.kind)) {
+            armedAtMessages--;
+        }
+    }
+
+    /// A program is about to do something.
+    ///
+    /// @return where it must [#stop]; null: it goes on. If several are due, the others wait for their next event
+    public @Nullable Breakpoint report(Node program, String kind) {
+        Event event = new Event(scheduler.nanos(), program.name, kind);
+        if (isRecording && recorded.size() < MOST) {
+            recorded.add(event);
+        }
+        Breakpoint first = null;
+        for (Breakpoint breakpoint : armed) {
+            if (breakpoint.count(event) && first == null) {
+                first = breakpoint;
+            }
+        }
+        if (first != null) {
+            disarm(first);
+        }
+        return first;
+    }
+
+    /// @param connection on which the call sends; null: on none
+    public StoppedCall stop(Breakpoint at, Strand thread, @Nullable Endpoint connection) {
+        StoppedCall call = new StoppedCall(scheduler, thread, connection);
+        at.hit(call);
+        return call;
+    }
+}

@@ -1,0 +1,53 @@
+package dev.ordeal.virtual.world;
+
+import org.jspecify.annotations.Nullable;
+
+/// A thread at a [Breakpoint]. No thread of its program runs until the call is released.
+public final class StoppedCall {
+    private final Scheduler scheduler;
+    private final Strand thread;
+    private final @Nullable Endpoint connection;
+    private boolean fails;
+
+    StoppedCall(Scheduler scheduler, Strand thread, @Nullable Endpoint connection) {
+        this.scheduler = scheduler;
+        this.thread = thread;
+        this.connection = connection;
+        thread.node.isAtBreakpoint = true;
+    }
+
+    public String machine() {
+        return thread.node.name;
+    }
+
+    public void release() {
+        thread.node.isAtBreakpoint = false;
+        scheduler.continues(thread.node);
+    }
+
+    /// Keeps the processor from this thread alone, or gives it back.
+    public void starve(boolean on) {
+        thread.isStarved = on;
+        if (on) {
+            thread.starved();
+        } else {
+            scheduler.continues(thread.node);
+        }
+    }
+
+    /// Holds back what the call sends, and so all that follows on its connection; or delivers it.
+    public void holdMessage(boolean on) {
+        if (connection != null) {
+            connection.withhold(on);
+        }
+    }
+
+    /// The call returns `EIO` and has no effect.
+    public void fail() {
+        fails = true;
+    }
+
+    public boolean fails() {
+        return fails;
+    }
+}
