@@ -113,7 +113,7 @@ public final class Assertions {
     }
 
     /// Notes what must happen, and whether it has.
-    private synchronized void expect(String what, boolean happened) {
+    synchronized void expect(String what, boolean happened) {
         expected.merge(what, happened, Boolean::logicalOr);
     }
 

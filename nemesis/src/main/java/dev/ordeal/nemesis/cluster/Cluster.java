@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Moment;
+import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.NodeStatus;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,6 +70,18 @@ public interface Cluster extends AutoCloseable {
     /// Completes with the next node that reaches the moment, in a simulation within the node's step; never if the cluster cannot tell.
     default CompletableFuture<NodeId> next(Moment moment) {
         return new CompletableFuture<>();
+    }
+
+    /// Whether it runs with a [Timing]. Only then do triggers come.
+    default boolean isExact() {
+        return false;
+    }
+
+    /// Holds the node that reaches a trigger, until the injections that `onReached` begins are in force.
+    ///
+    /// @param fromNanos earlier events do not count
+    default Cancellable arm(Trigger trigger, long fromNanos, Consumer<NodeId> onReached) {
+        return () -> {};
     }
 
     /// Applies an injection, and completes when it is in force. Injections may overlap: a link is open and a process runs only if

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
+import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Injection;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,6 +43,10 @@ public record DesiredState(
                                     case SLOW -> false;
                                 };
                         case Injection.Impaired impaired -> false;
+                        case Injection.AtCall call ->
+                                call.fault() == CallFault.FAIL
+                                        && desired.unwritable.add(call.node());
+                        case Injection.Maintained chore -> false;
                         case Injection.ClockSkew wrong -> desired.skewed.addAll(wrong.nodes());
                         case Injection.Reconfigured reconfigured -> false;
                         case Injection.Storm(var nodes) -> desired.inElectionStorm.addAll(nodes);

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
+import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.DiskFailure;
 import dev.ordeal.nemesis.fault.Injection;
 import java.time.Duration;
@@ -29,14 +30,16 @@ record DiskFaults(
     /// Why a node may end, or write failures to its log.
     private static final String FAILS = "its disk failed";
 
+    private static final String CALL_FAILS = "a system call returned EIO";
+
     private static final Duration ROOM_WAIT = Duration.ofSeconds(10);
 
-    CompletableFuture<Void> losePower(Set<NodeId> victims) {
+    CompletableFuture<Void> losePower(Set<NodeId> victims, boolean atOnce) {
         return workers.onEach(
                 victims,
                 victim -> {
                     // Several machines lose their power at the same time.
-                    if (victims.size() == 1) {
+                    if (victims.size() == 1 && !atOnce) {
                         disks.awaitBadMoment(victim);
                     }
                     lives.end(victim, disks::losePower);
@@ -76,6 +79,22 @@ record DiskFaults(
                     lives.end(victim, disks::repair);
                     endExcuse(victim);
                 });
+    }
+
+    void strike(Injection.AtCall call) {
+        if (call.fault() == CallFault.FAIL) {
+            watch.of(call.node()).excuse(CALL_FAILS);
+        }
+        host.supervisor().orElseThrow().strike(call);
+    }
+
+    /// A node need not recover from `EIO` by itself, so the next change starts it again.
+    void heal(Injection.AtCall call) {
+        host.supervisor().orElseThrow().heal(call);
+        if (call.fault() == CallFault.FAIL) {
+            lives.kill(call.node());
+            watch.of(call.node()).noExcuse(CALL_FAILS);
+        }
     }
 
     private void awaitReadyOrDead(NodeId node) {

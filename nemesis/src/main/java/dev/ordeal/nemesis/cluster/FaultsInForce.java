@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.fault.Impairment;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -35,7 +36,8 @@ import java.util.function.Supplier;
 /// The injections in force on real nodes. Whenever they change, every node and link is brought into the state that all of them require, so
 /// they may overlap in any order. Called on the scheduler's thread.
 ///
-/// A strike waits for nodes that are coming back. Healing waits for nobody, because those nodes may need what it brings back.
+/// A strike waits for nodes that are coming back. Healing waits for nobody, because those nodes may need what it brings back. On an exact
+/// cluster nothing waits.
 final class FaultsInForce {
     /// An election takes a second at most; the rest is for a loaded machine.
     private static final Administrator.Timeouts TIMEOUTS =
@@ -63,6 +65,7 @@ final class FaultsInForce {
     private final Clocks clocks;
     private final Administrator administrator;
     private final Repeats repeats;
+    private final Chores chores;
     private final Set<Injection> injections = new LinkedHashSet<>();
 
     /// Whether the links of each flapping injection are down at the moment.
@@ -99,6 +102,7 @@ final class FaultsInForce {
         Scheduler scheduler = cluster.scheduler();
         this.clocks = new Clocks(clockThread, scheduler::nanos, host::setClock);
         this.administrator = new Administrator(scheduler, random.split(), new Members(), TIMEOUTS);
+        this.chores = new Chores(Explorable.of(spec.system()), host, workers);
         this.repeats = new Repeats(scheduler, random.split());
     }
 
@@ -113,7 +117,7 @@ final class FaultsInForce {
     }
 
     private <T> CompletableFuture<T> afterRecovery(Supplier<CompletableFuture<T>> next) {
-        if (recoveries == 0) {
+        if (recoveries == 0 || cluster.isExact()) {
             return next.get();
         }
         CompletableFuture<Void> turn = new CompletableFuture<>();
@@ -136,7 +140,7 @@ final class FaultsInForce {
         boolean isNew = injections.add(injection);
         return switch (injection) {
             case Injection.PowerLoss(var victims) when isNew ->
-                    diskFaults.losePower(victims).thenCompose(dead -> change());
+                    diskFaults.losePower(victims, cluster.isExact()).thenCompose(dead -> change());
             case Injection.DiskFailed(var failure, int strength, var victims) when isNew ->
                     switch (failure) {
                         case SLOW -> change();
@@ -157,6 +161,11 @@ final class FaultsInForce {
                 yield change().thenCompose(done -> administrator.strike(reconfigured));
             }
             case Injection.ClockSkew skewed when isNew -> onClocks(() -> clocks.strike(skewed));
+            case Injection.AtCall call -> workers.change(() -> diskFaults.strike(call));
+            case Injection.Maintained chore -> {
+                chores.begin(chore);
+                yield CompletableFuture.completedFuture(null);
+            }
             default -> change();
         };
     }
@@ -190,6 +199,8 @@ final class FaultsInForce {
                             .thenCompose(done -> membersAreLeftAlone());
             case Injection.ClockSkew skewed when spec.clocks() ->
                     change().thenCompose(done -> onClocks(() -> clocks.heal(skewed)));
+            case Injection.AtCall call ->
+                    workers.change(() -> diskFaults.heal(call)).thenCompose(lifted -> change());
             default -> recovering(change());
         };
     }
@@ -230,7 +241,7 @@ final class FaultsInForce {
     /// Brings every node and link into the state that the injections require, after this work. Completes when the nodes that it starts
     /// serve.
     CompletableFuture<Void> change(Workers.Task first) {
-        List<NodeId> nodes = cluster.nodes();
+        List<NodeId> nodes = reachable();
         DesiredState desired = DesiredState.of(injections);
         LinkTrouble trouble = LinkTrouble.of(injections);
         Map<NodeId, Long> slowSyncs = DiskFaults.slowSyncs(injections);
@@ -264,8 +275,15 @@ final class FaultsInForce {
                         .thenCompose(this::finishStarts));
     }
 
+    /// A trigger may come in the first start, while some nodes still wait for others.
+    private List<NodeId> reachable() {
+        return cluster.nodes().stream()
+                .filter(node -> !cluster.isExact() || lives.wasStarted(node))
+                .toList();
+    }
+
     private CompletableFuture<List<NodeLives.Start>> reachLives() {
-        List<NodeId> nodes = cluster.nodes();
+        List<NodeId> nodes = reachable();
         DesiredState desired = DesiredState.of(injections);
         return workers.changeWithResult(() -> lives.reach(nodes, desired));
     }
@@ -278,6 +296,11 @@ final class FaultsInForce {
     }
 
     private CompletableFuture<ProbeResult> probeNow(Injection injection, boolean expectEffect) {
+        if (cluster.isExact() && !mayFail(injection)) {
+            String state = expectEffect ? "in force" : "lifted";
+            return CompletableFuture.completedFuture(
+                    new ProbeResult(true, state + " in the simulation"));
+        }
         LinkTrouble trouble = LinkTrouble.of(injections);
         DesiredState desired = DesiredState.expected(injections, injection, expectEffect);
         desired.killed().addAll(cluster.lost());
@@ -305,9 +328,25 @@ final class FaultsInForce {
                     workers.ask(() -> Prober.atEach(skewed.nodes(), prober::clock));
             case Injection.Reconfigured reconfigured ->
                     administrator.probe(reconfigured, expectEffect);
+            case Injection.AtCall call -> {
+                boolean isInForce = host.supervisor().orElseThrow().isInForce(call);
+                yield CompletableFuture.completedFuture(
+                        new ProbeResult(
+                                isInForce == expectEffect,
+                                (isInForce ? "a" : "no") + " call of " + call.node() + " has it"));
+            }
+            case Injection.Maintained chore -> chores.probe(chore, expectEffect);
             case Injection.Storm(var nodes) ->
                     workers.ask(() -> Prober.atEach(nodes, prober::timeouts));
         };
+    }
+
+    /// Whether its effect depends on the nodes. The simulation carries out all others itself.
+    private static boolean mayFail(Injection injection) {
+        return injection instanceof Injection.AtCall
+                || injection instanceof Injection.Maintained
+                || injection instanceof Injection.Reconfigured
+                || injection instanceof Injection.Storm;
     }
 
     /// A fault that found all its nodes dead had no effect.

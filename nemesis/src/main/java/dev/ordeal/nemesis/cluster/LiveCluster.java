@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.MembershipChange;
 import dev.ordeal.nemesis.fault.Moment;
+import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.Download;
@@ -36,6 +37,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A cluster of real nodes in real time, which a [NodeHost] runs. Changes happen one after the other on one thread; each question to a
@@ -69,6 +71,8 @@ public final class LiveCluster implements Cluster {
 
     /// Called on the scheduler's thread.
     private Consumer<NodeFailed> onFailure = failure -> {};
+
+    private boolean isExact;
 
     public LiveCluster(ClusterSpec spec, Scheduler scheduler, NodeHost host) {
         this.spec = spec;
@@ -114,7 +118,10 @@ public final class LiveCluster implements Cluster {
     @Override
     public CompletableFuture<Void> start() {
         List<NodeId> first = nodes();
-        return workers.change(
+        // A trigger in the first start needs the thread of changes.
+        Function<Workers.Task, CompletableFuture<Void>> thread =
+                isExact ? workers::await : workers::change;
+        return thread.apply(
                         () -> {
                             if (!host.hasContainers()) {
                                 Optional<String> why = spec.system().whyNotInstalled();
@@ -169,6 +176,7 @@ public final class LiveCluster implements Cluster {
                         spec.system().name() + ": each of " + left + " waits for another to start");
             }
             lives.awaitServing(lives.reach(next, DesiredState.of(List.of())));
+            lives.awaitInterrupted();
             ready.addAll(next);
             left.removeAll(next);
         }
@@ -342,6 +350,44 @@ public final class LiveCluster implements Cluster {
             awaitElection(OptionalLong.empty(), next);
         }
         return next;
+    }
+
+    /// Makes this cluster exact, if it runs on simulated Linux machines. Call it before [#start].
+    public void use(Timing timing) {
+        host.supervisor()
+                .ifPresent(supervisor -> {
+                    isExact = true;
+                    lives.pauseStarts();
+                    supervisor.apply(timing, nodes());
+                });
+    }
+
+    @Override
+    public boolean isExact() {
+        return isExact;
+    }
+
+    @Override
+    public void calm() {
+        if (isExact) {
+            use(Timing.CALM);
+        }
+    }
+
+    @Override
+    public Cancellable arm(Trigger trigger, long fromNanos, Consumer<NodeId> onReached) {
+        Supervisor supervisor = host.supervisor().orElseThrow();
+        return supervisor.arm(
+                trigger,
+                fromNanos,
+                node ->
+                        scheduler.after(
+                                0,
+                                () -> {
+                                    onReached.accept(node);
+                                    // Changes happen in order, so the strike comes first.
+                                    var unused = workers.change(() -> supervisor.release(node));
+                                }));
     }
 
     /// @param before the term of the newest leader at the beginning; empty: it is to be asked

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.DurableFiles;
 import dev.ordeal.nemesis.system.ElectionTimeouts;
+import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.RepeatedRequests;
@@ -52,6 +53,13 @@ record LiveControls(TestedSystem system, NodeHost host) {
             case MEMBERSHIP -> lacking(Membership.class, "have calls for it that Ordeal knows");
             case ELECTION_TIMEOUT ->
                     lacking(ElectionTimeouts.class, "let their election timeouts be set");
+
+            case BREAKPOINT ->
+                    Optional.of("only --cluster virtual can hold a node in a system call")
+                            .filter(why -> host.supervisor().isEmpty());
+            case CHORE ->
+                    Optional.of(system.name() + " names no chores")
+                            .filter(why -> Explorable.of(system).chores().isEmpty());
             case LEADER -> lacking(Leadership.class, "say which of them leads");
         };
     }

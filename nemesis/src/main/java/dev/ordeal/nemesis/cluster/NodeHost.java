@@ -69,6 +69,11 @@ public interface NodeHost extends Shells, AutoCloseable {
         return LoopDisk.whyNot();
     }
 
+    /// Empty unless it answers the system calls of its nodes.
+    default Optional<Supervisor> supervisor() {
+        return Optional.empty();
+    }
+
     /// The disks that the nodes get. Called only if they can have them.
     default NodeDisks disks(Path directory) {
         return new LoopDisks(this, directory);

@@ -47,6 +47,11 @@ final class NodeLives {
     /// The nodes that were hindered for so long that nobody waits for them any more.
     private final Set<NodeId> overdue = ConcurrentHashMap.newKeySet();
 
+    /// The nodes that a fault ended before they had served. They count as if they had.
+    private final Set<NodeId> interrupted = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean pausesStarts;
+
     private final AtomicLong slowestStartNanos = new AtomicLong();
     private volatile DesiredState desired = DesiredState.of(List.of());
 
@@ -59,6 +64,25 @@ final class NodeLives {
         this.watch = watch;
         this.damage = damage;
         this.disks = disks;
+    }
+
+    /// From now on a node is paused at once, even while it starts.
+    void pauseStarts() {
+        pausesStarts = true;
+    }
+
+    boolean wasStarted(NodeId node) {
+        return driven.containsKey(node);
+    }
+
+    /// Waits for the nodes that a fault has ended in their first start.
+    void awaitInterrupted() throws InterruptedException {
+        long deadline = System.nanoTime() + spec.startTimeout().toNanos();
+        while (interrupted.stream()
+                        .anyMatch(node -> !served.contains(node) && !watch.hasEnded(node))
+                && System.nanoTime() < deadline) {
+            Thread.sleep(10);
+        }
     }
 
     boolean isDown(NodeId node) {
@@ -81,6 +105,9 @@ final class NodeLives {
         if (wanted == Life.DEAD) {
             kill(node);
             return Optional.empty();
+        }
+        if (pausesStarts && wanted == Life.PAUSED) {
+            starting.remove(node);
         }
         if (starting.containsKey(node) || damage.lost().contains(node)) {
             return Optional.empty();
@@ -230,7 +257,9 @@ final class NodeLives {
         String lastWords = watch.of(node).lastWords();
         if (damage.explains(node, lastWords)) {
             driven.put(node, Life.DEAD);
-        } else if (!disks.isUnwritable(node) && !served.contains(node)) {
+        } else if (!disks.isUnwritable(node)
+                && !served.contains(node)
+                && !interrupted.contains(node)) {
             throw new ClusterException(node + " ended while starting: " + lastWords);
         }
     }
@@ -252,6 +281,9 @@ final class NodeLives {
     void end(NodeId node, Consumer<NodeId> how) {
         if (driven.containsKey(node) && !damage.lost().contains(node)) {
             starting.remove(node);
+            if (!served.contains(node)) {
+                interrupted.add(node);
+            }
             watch.of(node).ending();
             how.accept(node);
             driven.put(node, Life.DEAD);

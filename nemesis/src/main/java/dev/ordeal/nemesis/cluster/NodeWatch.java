@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
+import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.LogRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,7 @@ final class NodeWatch implements AutoCloseable {
     private final Pattern allowed;
     private final Consumer<NodeFailed> listener;
     private final Assertions assertions;
+    private final LogInvariants invariants;
     private final Map<NodeId, Watched> nodes = new ConcurrentHashMap<>();
     private final Thread thread;
     private volatile boolean closed;
@@ -62,6 +64,7 @@ final class NodeWatch implements AutoCloseable {
         this.allowed = LogRules.anyOf(rules.allowed());
         this.listener = listener;
         this.assertions = new Assertions(rules);
+        this.invariants = new LogInvariants(Explorable.of(spec.system()).invariants(), assertions);
         this.thread = Thread.ofVirtual().name("watch").unstarted(this::watch);
     }
 
@@ -263,6 +266,7 @@ final class NodeWatch implements AutoCloseable {
                     remarks.add(shown.substring(REMARK.length()));
                 }
                 assertions.logged(line);
+                invariants.read(node, line).forEach(this::tellBroken);
                 boolean fails = failures.matcher(line).find() && !allowed.matcher(line).find();
                 if (fails && pending.isEmpty()) {
                     pending = shown;
@@ -275,19 +279,23 @@ final class NodeWatch implements AutoCloseable {
         private void readAssertions() {
             for (String line : asserted.next(System.nanoTime(), false)) {
                 Assertions.Broken broken = assertions.read(line);
-                if (broken != null
-                        && reported.size() < MAX_REPORTS
-                        && reported.add(broken.sentence())) {
-                    boolean permitted = allowed.matcher(broken.sentence()).find();
-                    long now = System.nanoTime();
-                    listener.accept(
-                            NodeFailed.asserting(
-                                    now,
-                                    node.name(),
-                                    broken.sentence(),
-                                    broken.details(),
-                                    permitted ? "allowed" : ""));
+                if (broken != null) {
+                    tellBroken(broken);
                 }
+            }
+        }
+
+        private void tellBroken(Assertions.Broken broken) {
+            if (reported.size() < MAX_REPORTS && reported.add(broken.sentence())) {
+                boolean permitted = allowed.matcher(broken.sentence()).find();
+                long now = System.nanoTime();
+                listener.accept(
+                        NodeFailed.asserting(
+                                now,
+                                node.name(),
+                                broken.sentence(),
+                                broken.details(),
+                                permitted ? "allowed" : ""));
             }
         }
 

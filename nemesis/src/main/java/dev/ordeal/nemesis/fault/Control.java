@@ -30,5 +30,9 @@ public enum Control {
     REPLACE_DISK,
     /// Sets the range of the nodes' election time-outs.
     ELECTION_TIMEOUT,
-    LEADER
+    LEADER,
+    /// Holds a node in a system call, for a [Trigger].
+    BREAKPOINT,
+    /// Asks a node for a [Chore].
+    CHORE
 }

@@ -57,6 +57,16 @@ public final class Faults {
         return ALL;
     }
 
+    /// The faults that only the plans of a search have, beside [chores][Chore]: they need exact times, or a [Trigger].
+    public static List<Fault> ofSearch() {
+        return List.of(
+                new Swizzle(Target.ONE),
+                new Swizzle(Target.LEADER),
+                CallFault.STARVE,
+                CallFault.HOLD,
+                CallFault.FAIL);
+    }
+
     public static List<String> kinds() {
         return ALL.stream().map(Fault::kind).distinct().toList();
     }
@@ -117,6 +127,14 @@ public final class Faults {
         List<String> words = List.of(text.strip().split("[: ]+", -1));
         if (words.size() == 3) {
             return new AtService(named(words.get(0) + " " + words.get(1)), words.get(2));
+        }
+        if (words.size() == 2 && words.getFirst().equals(Chore.KIND)) {
+            return new Chore(words.getLast());
+        }
+        for (Fault fault : ofSearch()) {
+            if (words.equals(List.of(fault.kind(), fault.variant()))) {
+                return fault;
+            }
         }
         List<Fault> faults = parse(text);
         if (faults.size() != 1) {

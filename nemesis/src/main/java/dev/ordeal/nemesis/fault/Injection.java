@@ -65,6 +65,14 @@ public sealed interface Injection {
         return touched;
     }
 
+    /// Whether it hits this node, or only links of this node.
+    default boolean centresOn(NodeId node) {
+        return this instanceof Cut cut
+                ? cut.links().stream()
+                        .allMatch(link -> link.from().equals(node) || link.to().equals(node))
+                : nodes().contains(node);
+    }
+
     /// The machines of these nodes have no power. Their disks have lost unsynced data, in whole or in part.
     record PowerLoss(SortedSet<NodeId> nodes) implements Injection {
         public PowerLoss {
@@ -168,6 +176,22 @@ public sealed interface Injection {
     record Storm(SortedSet<NodeId> nodes) implements Injection {
         public Storm {
             nodes = copyOf(nodes);
+        }
+    }
+
+    /// The call at which a trigger has just stopped this node has a fault.
+    record AtCall(CallFault fault, NodeId node) implements Injection {
+        @Override
+        public SortedSet<NodeId> nodes() {
+            return new TreeSet<>(Set.of(node));
+        }
+    }
+
+    /// This node does a [Chore].
+    record Maintained(String chore, NodeId node) implements Injection {
+        @Override
+        public SortedSet<NodeId> nodes() {
+            return new TreeSet<>(Set.of(node));
         }
     }
 

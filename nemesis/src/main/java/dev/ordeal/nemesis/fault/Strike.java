@@ -1,11 +1,17 @@
 package dev.ordeal.nemesis.fault;
 
+import dev.ordeal.nemesis.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// One planned fault: what, when (nanoseconds since the load began), for how long, and the seed that chooses its nodes.
 ///
 /// @param course the injections, if the nodes are chosen already, as in a shrunk plan; null: they are chosen when it strikes
 /// @param moment for which it waits after `atNanos`, for a second at most, to hit the node that reaches it; null: none
+/// @param trigger for which it waits after `atNanos`, as long as the load lasts, to hit the node that reaches it; null: none
 public record Strike(
         int id,
         long atNanos,
@@ -13,7 +19,8 @@ public record Strike(
         Fault fault,
         long choice,
         @Nullable Course course,
-        @Nullable Moment moment) {
+        @Nullable Moment moment,
+        @Nullable Trigger trigger) {
     private static final long DAY_NANOS = 86_400_000_000_000L;
 
     public Strike {
@@ -28,18 +35,34 @@ public record Strike(
         }
     }
 
+    /// A strike without a trigger.
+    public Strike(
+            int id,
+            long atNanos,
+            long durationNanos,
+            Fault fault,
+            long choice,
+            @Nullable Course course,
+            @Nullable Moment moment) {
+        this(id, atNanos, durationNanos, fault, choice, course, moment, null);
+    }
+
     /// A strike that chooses its nodes when it begins.
     public Strike(int id, long atNanos, long durationNanos, Fault fault, long choice) {
         this(id, atNanos, durationNanos, fault, choice, null, null);
     }
 
     public Strike numbered(int number) {
-        return new Strike(number, atNanos, durationNanos, fault, choice, course, moment);
+        return new Strike(number, atNanos, durationNanos, fault, choice, course, moment, trigger);
     }
 
     /// The same strike, which waits for this moment; null: for none.
     public Strike at(@Nullable Moment other) {
-        return new Strike(id, atNanos, durationNanos, fault, choice, course, other);
+        return new Strike(id, atNanos, durationNanos, fault, choice, course, other, trigger);
+    }
+
+    public Strike triggeredBy(Trigger event) {
+        return new Strike(id, atNanos, durationNanos, fault, choice, course, null, event);
     }
 
     /// The planned end, in nanoseconds since the load began.
@@ -47,17 +70,35 @@ public record Strike(
         return atNanos + durationNanos;
     }
 
-    /// The same strike with the time and the nodes that it hit. A strike that waited for a moment waits again, from the same time.
+    /// The same strike with the time and the nodes that it hit. A strike that waited for a moment or a trigger waits again, from the same time.
     public Strike resolved(long struckNanos, Course struck) {
-        long at = moment == null ? struckNanos : atNanos;
-        return new Strike(id, at, durationNanos, fault, choice, struck, moment);
+        long at = moment == null && trigger == null ? struckNanos : atNanos;
+        return new Strike(id, at, durationNanos, fault, choice, struck, moment, trigger);
     }
 
     public Strike open() {
-        return new Strike(id, atNanos, durationNanos, fault, choice, null, moment);
+        return new Strike(id, atNanos, durationNanos, fault, choice, null, moment, trigger);
     }
 
     public Strike lasting(long nanos) {
-        return new Strike(id, atNanos, nanos, fault, choice, course, moment);
+        return new Strike(id, atNanos, nanos, fault, choice, course, moment, trigger);
+    }
+
+    /// Its course for the node that has reached its trigger: around that node, if the fault can be.
+    public Optional<Course> aimedAt(NodeId reached, List<NodeId> nodes) {
+        if (course != null) {
+            return Optional.of(course);
+        }
+        RandomGenerator random = new SplittableRandom(choice);
+        Optional<Course> drawn = Optional.empty();
+        for (int attempt = 0; attempt < 20 * nodes.size(); attempt++) {
+            drawn = fault.aim(nodes, Optional.of(reached), random);
+            if (drawn.isPresent()
+                    && drawn.get().steps().stream()
+                            .allMatch(step -> step.injection().centresOn(reached))) {
+                break;
+            }
+        }
+        return drawn;
     }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.DiskKind;
+import dev.ordeal.nemesis.cluster.Supervisor;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Launch;
@@ -32,6 +33,8 @@ final class LinuxHost extends VirtualHost {
 
     /// Of the machines that run images.
     private final Map<NodeId, Volumes> volumes = new ConcurrentSkipListMap<>();
+
+    private final Supervisor supervisor = new LinuxSupervisor();
 
     LinuxHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
         super(spec, addresses);
@@ -179,6 +182,11 @@ final class LinuxHost extends VirtualHost {
             throw new ClusterException(node + " cannot be started: " + e.getMessage(), e);
         }
         return started;
+    }
+
+    @Override
+    public Optional<Supervisor> supervisor() {
+        return Optional.of(supervisor);
     }
 
     @Override

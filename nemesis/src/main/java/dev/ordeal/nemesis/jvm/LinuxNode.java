@@ -15,6 +15,7 @@ final class LinuxNode extends Program {
     }
 
     void add(LinuxProgram program) {
+        program.isWatched = programs.isEmpty();
         programs.add(program);
     }
 

@@ -360,6 +360,8 @@ public final class SimulatedCluster implements Cluster {
                             system.changesMembers()
                                     ? null
                                     : "the members of " + system.name() + " never change";
+                    case BREAKPOINT, CHORE ->
+                            "simulated nodes are no programs: use --cluster virtual";
                     case ELECTION_TIMEOUT ->
                             system.drawsElectionTimeouts()
                                     ? null
@@ -554,6 +556,8 @@ public final class SimulatedCluster implements Cluster {
             case Injection.Reconfigured reconfigured ->
                     CompletableFuture.runAsync(() -> {}, in(ASK_NANOS))
                             .thenCompose(asked -> administrator.probe(reconfigured, expectEffect));
+            case Injection.AtCall call -> asked(() -> new ProbeResult(false, "no system calls"));
+            case Injection.Maintained chore -> asked(() -> new ProbeResult(false, "no chores"));
             case Injection.Storm(var victims) ->
                     asked(() -> {
                         List<NodeId> storming =

@@ -67,6 +67,8 @@ public final class Events {
         return first;
     }
 
+    /// Stops the program of a thread.
+    ///
     /// @param connection on which the call sends; null: on none
     public StoppedCall stop(Breakpoint at, Strand thread, @Nullable Endpoint connection) {
         StoppedCall call = new StoppedCall(scheduler, thread, connection);

@@ -37,6 +37,7 @@ import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.DiskKind;
+import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
@@ -44,6 +45,7 @@ import dev.ordeal.nemesis.fault.Impairment;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Moment;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
@@ -68,7 +70,7 @@ public final class PlanJson {
 
     /// The oldest version that this class reads. It has no field for the system, and other names for the arguments of operations.
     /// Version 3 has no retries, no limits of sessions and files, no stragglers, and no strikes that wait for a moment. Version 4 has no
-    /// kind of disk.
+    /// kind of disk, no timing and no triggers.
     private static final int MIN_VERSION = 2;
 
     /// The settings of nodes that came with version 4.
@@ -97,6 +99,7 @@ public final class PlanJson {
                             JsonSetter.Value.forContentNulls(Nulls.FAIL).withValueNulls(Nulls.FAIL))
                     .addMixIn(RunSpec.class, SpecFields.class)
                     .addMixIn(Strike.class, StrikeFields.class)
+                    .addMixIn(Trigger.class, TriggerFields.class)
                     .addMixIn(Arrival.class, ArrivalFields.class)
                     .addMixIn(Injection.class, Injections.class)
                     .addMixIn(Injection.Impaired.class, ImpairedFields.class)
@@ -124,6 +127,8 @@ public final class PlanJson {
     private record PlanFile(
             int version,
             DiskKind disk,
+            @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL)
+                    @Nullable Timing timing,
             RunSpec spec,
             JsonNode conditions,
             List<Delivery> deliveries,
@@ -146,6 +151,15 @@ public final class PlanJson {
 
         @JsonSetter(nulls = Nulls.SET)
         @Nullable Moment moment();
+
+        @JsonSetter(nulls = Nulls.SET)
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable Trigger trigger();
+    }
+
+    interface TriggerFields {
+        @JsonSetter(nulls = Nulls.SET)
+        @Nullable NodeId node();
     }
 
     /// The name in version 2.
@@ -294,6 +308,7 @@ public final class PlanJson {
                 new PlanFile(
                         VERSION,
                         scenario.disk(),
+                        scenario.timing(),
                         scenario.spec(),
                         ConditionsJson.tree(scenario.conditions()),
                         scenario.deliveries(),
@@ -322,7 +337,7 @@ public final class PlanJson {
             Tuning tuning = SimulatedSystems.tuning(it.spec.system());
             Conditions conditions = ConditionsJson.read(it.conditions, tuning.getClass());
             RunPlan plan = new RunPlan(it.arrivals, it.strikes, it.demands, it.finalReads);
-            return new Scenario(it.spec, conditions, it.deliveries, plan, it.disk);
+            return new Scenario(it.spec, conditions, it.deliveries, plan, it.disk, it.timing);
         } catch (JacksonException e) {
             throw new IllegalArgumentException(problem(e), e);
         }
@@ -333,6 +348,8 @@ public final class PlanJson {
         ((ObjectNode) plan).putIfAbsent("disk", TextNode.valueOf(DiskKind.LENIENT.toString()));
         complete(plan.path("arrivals"), "retries", JSON.createArrayNode());
         complete(plan.path("strikes"), "moment", NullNode.instance);
+        complete(plan.path("strikes"), "trigger", NullNode.instance);
+        ((ObjectNode) plan).putIfAbsent("timing", NullNode.instance);
         if (plan.path("spec") instanceof ObjectNode spec) {
             OptionsJson.complete(spec);
         }

@@ -70,13 +70,15 @@ public record RunPlan(
         List<Arrival> arrivals = retried(spec, load, once);
         List<Operation> demands = new ArrayList<>();
         addDemands(demands, spec.workload(), keys, i -> fresh.get());
-        RandomGenerator foreground = random(spec, STRIKES);
-        RandomGenerator background = random(spec, BACKGROUND);
-        RandomGenerator overlapping = random(spec, OVERLAPPING);
-        List<Strike> strikes =
-                new StrikePlan(spec, pace).drawn(foreground, background, overlapping);
+        List<Strike> strikes = strikes(spec, pace);
         List<Operation> finalReads = finalReads(spec, demands, arrivals);
         return new RunPlan(arrivals, strikes, demands, finalReads);
+    }
+
+    /// Draws only the strikes of a plan.
+    public static List<Strike> strikes(RunSpec spec, FaultPace pace) {
+        return new StrikePlan(spec, pace)
+                .drawn(random(spec, STRIKES), random(spec, BACKGROUND), random(spec, OVERLAPPING));
     }
 
     /// Adds the planned repetitions. They have random numbers of their own, so that the rest of the plan does not depend on them.

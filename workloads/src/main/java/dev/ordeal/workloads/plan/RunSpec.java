@@ -351,11 +351,11 @@ public record RunSpec(
         return with(system, others, time, seed, nodes, clients, cluster, bug);
     }
 
-    RunSpec withTime(Duration other) {
+    public RunSpec withTime(Duration other) {
         return with(system, faults, other, seed, nodes, clients, cluster, bug);
     }
 
-    RunSpec withSeed(long other) {
+    public RunSpec withSeed(long other) {
         return with(system, faults, time, other, nodes, clients, cluster, bug);
     }
 

@@ -5,10 +5,12 @@ import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.DiskKind;
+import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.workloads.workload.OperationMix;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -27,12 +29,14 @@ import org.jspecify.annotations.Nullable;
 /// @param deliveries the planned deliveries of single messages on a simulated cluster, which override the conditions; those of a
 /// link are in the order of their message numbers
 /// @param disk lenient on a cluster that has no [kinds of disk][RunSpec.ClusterKind#hasDiskKinds]
+/// @param timing of simulated Linux machines; null: the usual one, and strikes wait as they do on real nodes
 public record Scenario(
         RunSpec spec,
         Conditions conditions,
         List<Delivery> deliveries,
         RunPlan plan,
-        DiskKind disk) {
+        DiskKind disk,
+        @Nullable Timing timing) {
     /// @throws IllegalArgumentException with a message of one line, if the plan does not fit the cluster
     public Scenario {
         deliveries = List.copyOf(deliveries);
@@ -75,6 +79,16 @@ public record Scenario(
         }
     }
 
+    /// A scenario without a timing.
+    public Scenario(
+            RunSpec spec,
+            Conditions conditions,
+            List<Delivery> deliveries,
+            RunPlan plan,
+            DiskKind disk) {
+        this(spec, conditions, deliveries, plan, disk, null);
+    }
+
     /// A scenario with lenient disks.
     public Scenario(RunSpec spec, Conditions conditions, List<Delivery> deliveries, RunPlan plan) {
         this(spec, conditions, deliveries, plan, DiskKind.LENIENT);
@@ -93,11 +107,19 @@ public record Scenario(
     }
 
     public Scenario on(RunSpec.ClusterKind kind) {
-        return new Scenario(spec.on(kind), conditions, deliveries, plan, disk);
+        return new Scenario(spec.on(kind), conditions, deliveries, plan, disk, timing);
     }
 
     public Scenario of(String system) {
-        return new Scenario(spec.of(system), conditions, deliveries, plan, disk);
+        return new Scenario(spec.of(system), conditions, deliveries, plan, disk, timing);
+    }
+
+    /// The same scenario for a process in another directory.
+    public Scenario fromAnywhere() {
+        Path description = Path.of(spec.system());
+        return description.toFile().isFile()
+                ? of(description.toAbsolutePath().normalize().toString())
+                : this;
     }
 
     /// The same scenario with this planted bug instead; null: none.
@@ -110,15 +132,19 @@ public record Scenario(
     }
 
     public Scenario withDisk(DiskKind kind) {
-        return new Scenario(spec, conditions, deliveries, plan, kind);
+        return new Scenario(spec, conditions, deliveries, plan, kind, timing);
+    }
+
+    public Scenario withTiming(Timing other) {
+        return new Scenario(spec, conditions, deliveries, plan, disk, other);
     }
 
     public Scenario under(Conditions others) {
-        return new Scenario(spec, others, deliveries, plan, disk);
+        return new Scenario(spec, others, deliveries, plan, disk, timing);
     }
 
     public Scenario delivering(List<Delivery> others) {
-        return new Scenario(spec, conditions, others, plan, disk);
+        return new Scenario(spec, conditions, others, plan, disk, timing);
     }
 
     /// The same plan with another seed for the random decisions during the run.
@@ -182,6 +208,6 @@ public record Scenario(
     }
 
     private Scenario with(RunSpec other, RunPlan otherPlan) {
-        return new Scenario(other, conditions, deliveries, otherPlan, disk);
+        return new Scenario(other, conditions, deliveries, otherPlan, disk, timing);
     }
 }

@@ -40,7 +40,10 @@ final class LeaderWatch {
     private void saw(List<NodeStatus> leaders) {
         if (!stopped) {
             NodeStatus.newestLeader(leaders).ifPresentOrElse(this::seen, this::nobody);
-            var unused = cluster.scheduler().after(INTERVAL_NANOS, this::poll);
+            // A search pays for each question, and its strikes ask for themselves.
+            long interval =
+                    cluster.isExact() && last.isPresent() ? 4 * INTERVAL_NANOS : INTERVAL_NANOS;
+            var unused = cluster.scheduler().after(interval, this::poll);
         }
     }
 

@@ -144,6 +144,8 @@ final class Recorder {
     }
 
     private static NemesisEvent.FaultRef fault(Strike strike) {
-        return new NemesisEvent.FaultRef(strike.id(), strike.fault().kind(), strike.fault().text());
+        String when = strike.trigger() == null ? "" : " " + strike.trigger().text();
+        return new NemesisEvent.FaultRef(
+                strike.id(), strike.fault().kind(), strike.fault().text() + when);
     }
 }

@@ -142,11 +142,28 @@ public final class Runner {
         var unused = cluster.breach().thenAccept(later);
         cluster.onPlannedDelivery(recorder::planned);
         cluster.onNodeFailure(this::nodeFailed);
+        strikes.armForStart();
         return orCut(
                 cluster.start()
                         .thenRun(leaders::start)
                         .thenCompose(it -> open())
-                        .thenCompose(it -> answer()));
+                        .thenCompose(it -> answer())
+                        .exceptionally(this::startFailed));
+    }
+
+    /// After a fault in the first start, the record says what has become of the nodes.
+    private @Nullable Void startFailed(Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null
+                        ? failure.getCause()
+                        : failure;
+        if (strikes.made().isEmpty()) {
+            throw new CompletionException(cause);
+        }
+        return cutBecauseOf(
+                cause instanceof RunException
+                        ? new ClusterException(String.valueOf(cause.getMessage()))
+                        : cause);
     }
 
     /// Carries out the load, the healing and the final reads. Call it after [#start]. It does not stop the cluster.
@@ -314,7 +331,7 @@ public final class Runner {
     /// Called when the planned time of the load is over. It ends the load unless faults are late: if a node needs seconds to
     /// restart, later strikes may still be waiting.
     private void loadTimeOver() {
-        if (!faultsAreLate()) {
+        if (cluster.isExact() || !faultsAreLate()) {
             stopEarly(NemesisEvent.LoadEnded.ON_TIME);
         } else {
             extend(scheduler.nanos() + LATE_BOUND, 1);

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Cancellable;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.Scheduler;
@@ -10,6 +11,7 @@ import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Moment;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.NodeStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +33,8 @@ import org.slf4j.LoggerFactory;
 /// Carries out the planned strikes. For each one it chooses the nodes, injects the fault, probes it, waits, lifts it, and probes
 /// again. Strikes that overlap in the plan are carried out side by side. The others follow one another, also if the one before
 /// took longer than planned: see [#due]. Foreground and background strikes ([Fault#isBackground]) do not wait for each other.
+///
+/// On an [exact][Cluster#isExact] cluster no strike waits for another.
 final class Strikes {
     private static final long MILLI = 1_000_000L;
 
@@ -55,6 +59,10 @@ final class Strikes {
     private final boolean simulated;
     private final CompletableFuture<Void> over;
     private long startedNanos;
+
+    /// The strikes whose triggers count from the first start.
+    private final List<CompletableFuture<Long>> ofStart = new ArrayList<>();
+
     private final List<Strike> made = new ArrayList<>();
     private final Map<Integer, String> inForce = new TreeMap<>();
 
@@ -116,20 +124,32 @@ final class Strikes {
                         .anyMatch(it -> it.atNanos() < loadNanos && !finished.contains(it.id()));
     }
 
+    /// Call it before the nodes start.
+    void armForStart() {
+        planned.stream().filter(Strikes::isOfStart).forEach(strike -> ofStart.add(make(strike)));
+    }
+
+    private static boolean isOfStart(Strike strike) {
+        return strike.trigger() != null && strike.trigger().inStart();
+    }
+
     /// Begins the strikes. Completes when the last one has been lifted, as planned or because the load is over.
     CompletableFuture<Void> run() {
         startedNanos = scheduler.nanos();
         List<Strike> foreground = new ArrayList<>();
         List<Strike> background = new ArrayList<>();
+        List<CompletableFuture<?>> all = new ArrayList<>(ofStart);
         for (Strike strike : planned) {
-            (strike.fault().isBackground() ? background : foreground).add(strike);
+            if (strike.trigger() == null) {
+                (strike.fault().isBackground() ? background : foreground).add(strike);
+            } else if (!isOfStart(strike)) {
+                all.add(make(strike));
+            }
         }
-        CompletableFuture<?>[] all =
-                Stream.of(foreground, background)
-                        .flatMap(strikes -> successions(strikes).stream())
-                        .map(strikes -> oneByOne(strikes.iterator(), null))
-                        .toArray(CompletableFuture[]::new);
-        return CompletableFuture.allOf(all)
+        Stream.of(foreground, background)
+                .flatMap(strikes -> successions(strikes).stream())
+                .forEach(strikes -> all.add(oneByOne(strikes.iterator(), null)));
+        return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
                 .thenRun(() ->
                         planned.stream()
                                 .filter(strike -> begun.add(strike.id()))
@@ -145,6 +165,7 @@ final class Strikes {
                 .sorted(Comparator.comparingLong(Strike::atNanos))
                 .forEach(strike ->
                         successions.stream()
+                                .filter(one -> !cluster.isExact())
                                 .filter(one -> !simulated || strike.course() == null)
                                 .filter(one -> latestEnd(one.getLast()) <= strike.atNanos())
                                 .min(Comparator.comparingLong(one -> latestEnd(one.getLast())))
@@ -189,10 +210,35 @@ final class Strikes {
     /// Carries out one strike. Completes when it was lifted, with the time that the lifting took, in nanoseconds.
     private CompletableFuture<Long> make(Strike strike) {
         begun.add(strike.id());
+        if (strike.trigger() != null) {
+            return awaitTrigger(strike, strike.trigger());
+        }
         return strike.moment() == null
                 ? make(strike, Optional.empty())
                 : reached(strike, strike.moment(), waitUntil(scheduler.nanos() + MOMENT_BOUND))
                         .thenCompose(node -> make(node.isEmpty() ? strike.at(null) : strike, node));
+    }
+
+    private CompletableFuture<Long> awaitTrigger(Strike strike, Trigger trigger) {
+        finished.add(strike.id()); // The load is not extended for it.
+        if (!cluster.isExact()) {
+            return skip(strike, "a trigger needs --cluster virtual, and a plan with a timing");
+        }
+        CompletableFuture<Optional<NodeId>> reached = new CompletableFuture<>();
+        Cancellable armed =
+                cluster.arm(
+                        trigger,
+                        startedNanos + strike.atNanos(),
+                        node -> reached.complete(Optional.of(node)));
+        var unused =
+                over.thenRun(() -> {
+                    armed.cancel();
+                    reached.complete(Optional.empty());
+                });
+        return reached.thenCompose(node ->
+                node.flatMap(it -> strike.aimedAt(it, cluster.nodes()))
+                        .map(course -> inject(strike, course))
+                        .orElseGet(() -> skip(strike, "its event did not come")));
     }
 
     /// Waits until a node reaches the moment; if the nodes of the strike are known, until one of them does.

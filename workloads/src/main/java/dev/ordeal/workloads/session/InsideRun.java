@@ -48,6 +48,9 @@ final class InsideRun {
                         .allowing(options.allowed());
         try (LiveCluster nodes = LiveClusters.create(scenario.spec().cluster(), spec, loop);
                 HistoryWriter history = new HistoryWriter(FOLDER.resolve(HISTORY))) {
+            if (scenario.timing() != null) {
+                nodes.use(scenario.timing());
+            }
             Runner runner =
                     new Runner(scenario.spec(), scenario.plan(), nodes, history, 0, startTimeout);
             NodeVisit.planIfAsked(nodes, loop);

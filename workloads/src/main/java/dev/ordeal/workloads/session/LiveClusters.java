@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.process.ProcessCluster;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.nemesis.system.ContainerImage;
+import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.SystemOption;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -25,7 +26,9 @@ import dev.ordeal.workloads.run.RunException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -49,6 +52,10 @@ public final class LiveClusters {
             case JVMS -> LinuxCluster.create(spec, loop, LinuxCluster.Addresses.LOOPBACK);
             case ATTACH -> AttachedCluster.create(spec, loop);
         };
+    }
+
+    static List<String> options(Scenario scenario) {
+        return options(scenario.spec().cluster(), spec(scenario, Path.of("")));
     }
 
     /// The options of the JVM in which such a cluster runs in virtual time.
@@ -81,6 +88,12 @@ public final class LiveClusters {
                         .flatMap(it -> it.onRealNodes(tuning, spec.seed(), spec.fsync(), bug))
                         .or(() -> Systems.named(spec.system()))
                         .orElseThrow();
+
+        Map<String, String> settings = new TreeMap<>(spec.options());
+        settings.keySet().retainAll(Explorable.of(system).settings().keySet());
+        if (!settings.isEmpty()) {
+            system = Explorable.of(system).withSettings(settings);
+        }
         return spec.cluster()
                 .running(system)
                 .withOptions(SystemOption.values(system.options(), spec.options()));

@@ -48,7 +48,8 @@ final class CallWatch {
             passed = reached;
             return false;
         }
-        FileDescription description = thread.process.fds.get((int) thread.arguments[0]);
+        int fd = (int) thread.arguments[0];
+        FileDescription description = thread.process.fds.get(fd);
         stopped = events.stop(reached, thread, description == null ? null : description.endpoint());
         return true;
     }

@@ -61,7 +61,8 @@ final class EventKinds {
     }
 
     private static @Nullable String ofWrite(LinuxThread thread, Supplier<List<Iovec>> buffers) {
-        FileDescription description = thread.process.fds.get((int) thread.arguments[0]);
+        int fd = (int) thread.arguments[0];
+        FileDescription description = thread.process.fds.get(fd);
         if (description == null) {
             return ofOpenFile("write", thread);
         }

@@ -1,0 +1,47 @@
+package dev.ordeal.nemesis.cluster;
+
+import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.system.Explorable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/// The chores that nodes are asked for. Called on the scheduler's thread.
+final class Chores {
+    private static final Duration LONGEST = Duration.ofSeconds(5);
+
+    private final Explorable system;
+    private final NodeHost host;
+    private final Workers workers;
+    private final Map<Injection.Maintained, CompletableFuture<ProbeResult>> outcomes =
+            new HashMap<>();
+
+    Chores(Explorable system, NodeHost host, Workers workers) {
+        this.system = system;
+        this.host = host;
+        this.workers = workers;
+    }
+
+    void begin(Injection.Maintained asked) {
+        outcomes.put(
+                asked,
+                workers.ask(() -> {
+                    try {
+                        system.doChore(asked.chore(), host.outside(asked.node()), LONGEST);
+                        return new ProbeResult(true, "done");
+                    } catch (IOException e) {
+                        return new ProbeResult(false, ClientConnection.said(e));
+                    }
+                }));
+    }
+
+    /// A chore is effective if it succeeds, and leaves nothing to lift.
+    CompletableFuture<ProbeResult> probe(Injection.Maintained asked, boolean expectEffect) {
+        var over =
+                CompletableFuture.completedFuture(
+                        new ProbeResult(!expectEffect, "no chore is under way"));
+        return expectEffect ? outcomes.getOrDefault(asked, over) : over;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.ordeal.nemesis.cluster;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.LogInvariant;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Holds the lines of all nodes' logs against the [invariants][LogInvariant] of their system. Thread-safe.
+final class LogInvariants {
+    private record Seen(NodeId node, String value, String line) {}
+
+    private final List<LogInvariant> invariants;
+    private final Assertions assertions;
+    private final Map<List<String>, Seen> seenByKey = new HashMap<>();
+    private final Set<String> broken = new HashSet<>();
+
+    /// @param assertions hears which have matched a line, because one that never does proves nothing
+    LogInvariants(List<LogInvariant> invariants, Assertions assertions) {
+        this.invariants = invariants;
+        this.assertions = assertions;
+        invariants.forEach(invariant -> expectLine(invariant, false));
+    }
+
+    private void expectLine(LogInvariant invariant, boolean isSeen) {
+        assertions.expect("a line for the invariant \"" + invariant.name() + "\"", isSeen);
+    }
+
+    /// Takes a line, and returns what it is the first to break.
+    synchronized List<Assertions.Broken> read(NodeId node, String line) {
+        List<Assertions.Broken> found = new ArrayList<>();
+        for (LogInvariant invariant : invariants) {
+            boolean ofAll = invariant.rule() == LogInvariant.Rule.ONE_VALUE;
+            LogInvariant.Match match = invariant.find(node, line).orElse(null);
+            if (match == null || (!ofAll && number(match.value()).isEmpty())) {
+                continue;
+            }
+            expectLine(invariant, true);
+            List<String> key = List.of(invariant.name(), ofAll ? "" : node.name(), match.key());
+            Seen before = seenByKey.put(key, new Seen(node, match.value(), line));
+            if (before != null
+                    && contradict(invariant.rule(), before.value, match.value())
+                    && broken.add(invariant.name())) {
+                found.add(
+                        new Assertions.Broken(
+                                "invariant \"" + invariant.name() + "\"",
+                                "%s logged \"%s\", and %s \"%s\""
+                                        .formatted(before.node, before.line, node, line)));
+            }
+        }
+        return found;
+    }
+
+    private static boolean contradict(LogInvariant.Rule rule, String earlier, String later) {
+        return switch (rule) {
+            case ONE_VALUE -> !earlier.equals(later);
+            case NEVER_FALLS ->
+                    number(later).orElseThrow().compareTo(number(earlier).orElseThrow()) < 0;
+        };
+    }
+
+    private static Optional<BigDecimal> number(String text) {
+        try {
+            return Optional.of(
+                    text.startsWith("0x")
+                            ? new BigDecimal(new BigInteger(text.substring(2), 16))
+                            : new BigDecimal(text));
+        } catch (NumberFormatException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.ordeal.nemesis.cluster;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.fault.Trigger;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// What a [NodeHost] can do that answers the system calls of its nodes.
+public interface Supervisor {
+    /// Sets the speed of the links and disks of these nodes, and plans the branches.
+    void apply(Timing timing, List<NodeId> nodes);
+
+    /// Stops the node that reaches a trigger, until it is [released][#release].
+    ///
+    /// @param fromNanos earlier events do not count
+    /// @param onStop must not block
+    Cancellable arm(Trigger trigger, long fromNanos, Consumer<NodeId> onStop);
+
+    void release(NodeId node);
+
+    /// Gives the call at which a node is stopped a fault; nothing happens if there is none.
+    void strike(Injection.AtCall injection);
+
+    boolean isInForce(Injection.AtCall injection);
+
+    /// Lifts it from all calls that have it.
+    void heal(Injection.AtCall injection);
+}

@@ -1,0 +1,27 @@
+package dev.ordeal.nemesis.fault;
+
+import dev.ordeal.nemesis.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/// The event for which a strike waits in virtual time. The node is held in that very system call until the strike has come.
+///
+/// @param event its kind, such as `fsync wal`, `rename snapshot` or `log leads in term`
+/// @param node whose events count; null: those of all
+/// @param nth counted from 1, from the time of the strike on
+/// @param after whether the call is carried out first
+/// @param inStart whether the count begins with the first start of the nodes instead
+public record Trigger(
+        String event, @Nullable NodeId node, int nth, boolean after, boolean inStart) {
+    public Trigger {
+        if (event.isBlank() || nth < 1) {
+            throw new IllegalArgumentException(
+                    "a trigger needs an event, and counts from 1; not \"%s\" and %s"
+                            .formatted(event, nth));
+        }
+    }
+
+    /// `after "fsync wal"`
+    public String text() {
+        return "%s \"%s\"".formatted(after ? "after" : "before", event);
+    }
+}

@@ -1,0 +1,109 @@
+package dev.ordeal.nemesis.jvm;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Cancellable;
+import dev.ordeal.nemesis.cluster.Supervisor;
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.CallFault;
+import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.virtual.world.Breakpoint;
+import dev.ordeal.virtual.world.Node;
+import dev.ordeal.virtual.world.StoppedCall;
+import dev.ordeal.virtual.world.World;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/// Carries out triggers as breakpoints of the simulation that this code runs in.
+final class LinuxSupervisor implements Supervisor {
+    private final Map<NodeId, StoppedCall> stopped = new HashMap<>();
+    private final Map<Injection.AtCall, List<StoppedCall>> faulty = new HashMap<>();
+
+    @Override
+    public void apply(Timing timing, List<NodeId> nodes) {
+        World world = VirtualHost.simulation().world;
+        world.setSyncNanos(timing.syncNanos());
+        for (NodeId from : nodes) {
+            for (NodeId to : nodes) {
+                if (!from.equals(to)) {
+                    world.net.setLatency(
+                            world.net.host(from.name()),
+                            world.net.host(to.name()),
+                            timing.latencyNanos());
+                }
+            }
+        }
+        for (Timing.Branch branch : timing.branches()) {
+            var unused =
+                    world.after(
+                            branch.atNanos() - world.nanos(), () -> world.reseed(branch.seed()));
+        }
+    }
+
+    @Override
+    public Cancellable arm(Trigger trigger, long fromNanos, Consumer<NodeId> onStop) {
+        World world = VirtualHost.simulation().world;
+        Node tool = Objects.requireNonNull(world.scheduler.acting());
+        NodeId only = trigger.node();
+        Breakpoint breakpoint =
+                new Breakpoint(
+                        trigger.event(),
+                        event ->
+                                event.nanos() >= fromNanos
+                                        && (only == null || only.name().equals(event.machine())),
+                        trigger.nth(),
+                        trigger.after(),
+                        call ->
+                                world.after(
+                                        tool,
+                                        0,
+                                        () -> {
+                                            NodeId node = new NodeId(call.machine());
+                                            stopped.put(node, call);
+                                            onStop.accept(node);
+                                        }));
+        world.events.arm(breakpoint);
+        return () -> world.events.disarm(breakpoint);
+    }
+
+    @Override
+    public void release(NodeId node) {
+        StoppedCall call = stopped.remove(node);
+        if (call != null) {
+            call.release();
+        }
+    }
+
+    @Override
+    public void strike(Injection.AtCall injection) {
+        StoppedCall call = stopped.get(injection.node());
+        if (call != null) {
+            faulty.computeIfAbsent(injection, first -> new ArrayList<>()).add(call);
+            set(injection.fault(), call, true);
+        }
+    }
+
+    @Override
+    public boolean isInForce(Injection.AtCall injection) {
+        return faulty.containsKey(injection);
+    }
+
+    @Override
+    public void heal(Injection.AtCall injection) {
+        faulty.getOrDefault(injection, List.of())
+                .forEach(call -> set(injection.fault(), call, false));
+        faulty.remove(injection);
+    }
+
+    private static void set(CallFault fault, StoppedCall call, boolean on) {
+        switch (fault) {
+            case STARVE -> call.starve(on);
+            case HOLD -> call.holdMessage(on);
+            case FAIL -> call.fail();
+        }
+    }
+}

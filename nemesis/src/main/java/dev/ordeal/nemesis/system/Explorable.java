@@ -1,0 +1,56 @@
+package dev.ordeal.nemesis.system;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// What a system tells `ordeal explore` of itself. A system without this facet is explored, too.
+public interface Explorable {
+    /// The key of [#tolerates] for a crash before a node has served for the first time.
+    String FIRST_START = "first-start";
+
+    static Explorable of(TestedSystem system) {
+        return system instanceof Explorable told ? told : new Explorable() {};
+    }
+
+    /// The values from which each try draws one, by the name of their setting. The first is the usual one.
+    default SortedMap<String, List<String>> settings() {
+        return new TreeMap<>();
+    }
+
+    /// The same system with some of its [#settings]; the others are as usual.
+    default TestedSystem withSettings(Map<String, String> values) {
+        throw new UnsupportedOperationException(
+                "a system with settings must implement withSettings");
+    }
+
+    /// The names of what an operator has a node do now and then, one word each.
+    default List<String> chores() {
+        return List.of();
+    }
+
+    /// Has a node do one of the [#chores].
+    ///
+    /// @throws IOException if it does not, which is no violation
+    default void doChore(String chore, Placement node, Duration timeout) throws IOException {
+        throw new IOException("there is no chore " + chore);
+    }
+
+    /// Where it bears more or less than is usual: by a kind of fault, a fault such as `disk:full`, or [#FIRST_START].
+    default Map<String, Boolean> tolerates() {
+        return Map.of();
+    }
+
+    /// They are checked in every run, on every cluster.
+    default List<LogInvariant> invariants() {
+        return List.of();
+    }
+
+    /// What a search should reach, such as `a snapshot was installed`, each with words of the line of the log that shows it.
+    default Map<String, String> milestones() {
+        return Map.of();
+    }
+}
