@@ -405,7 +405,8 @@ public final class Session {
     /// Tries a variant of the scenario.
     private Verdict verdictOf(Scenario variant) {
         try (SimulatedJvm jvm = newJvm()) {
-            return JvmTrials.run(jvm, variant, checks(variant.spec()), nodeOptions())
+            return Attempt.in(jvm, variant, checks(variant.spec()), nodeOptions())
+                    .outcome()
                     .judgement()
                     .verdict();
         } catch (ClusterException e) {

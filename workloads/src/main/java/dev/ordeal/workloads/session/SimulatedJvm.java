@@ -68,6 +68,10 @@ final class SimulatedJvm implements AutoCloseable {
     private final Process process;
     private int runs;
     private int loadings;
+
+    /// Whether it has answered its last request.
+    private boolean isInStep;
+
     private final Writer requests;
     private final BufferedReader answers;
 
@@ -108,7 +112,7 @@ final class SimulatedJvm implements AutoCloseable {
     }
 
     void release() {
-        if (loadings < MOST_LOADINGS && debugging == null) {
+        if (isInStep && !isKilled && loadings < MOST_LOADINGS && debugging == null) {
             IDLE.add(this);
         } else {
             close();
@@ -165,6 +169,7 @@ final class SimulatedJvm implements AutoCloseable {
             @Nullable Path steps) {
         Path run = folder.path().resolve(InsideRun.FOLDER);
         runs++;
+        isInStep = false;
         try {
             for (Path left : Folders.list(folder.path())) {
                 if (!left.endsWith(LOG)) {
@@ -172,7 +177,7 @@ final class SimulatedJvm implements AutoCloseable {
                 }
             }
             Files.createDirectories(run);
-            Files.writeString(run.resolve(InsideRun.PLAN), PlanJson.write(fromAnywhere(scenario)));
+            Files.writeString(run.resolve(InsideRun.PLAN), PlanJson.write(scenario.fromAnywhere()));
             options.write(run.resolve(InsideRun.OPTIONS));
             String kind = directory == null ? TRY : RECORDED;
             String file = steps == null ? "" : steps.toAbsolutePath().toString();
@@ -245,14 +250,6 @@ final class SimulatedJvm implements AutoCloseable {
         }
     }
 
-    /// The JVM runs in another folder.
-    private static Scenario fromAnywhere(Scenario scenario) {
-        Path description = Path.of(scenario.spec().system());
-        return Files.isRegularFile(description)
-                ? scenario.of(description.toAbsolutePath().normalize().toString())
-                : scenario;
-    }
-
     private Outcome answer() throws IOException {
         for (String line = answers.readLine(); line != null; line = answers.readLine()) {
             String[] words = line.split(" ", -1);
@@ -260,6 +257,7 @@ final class SimulatedJvm implements AutoCloseable {
                 debugging.waits().run();
             }
             if (words[0].equals("over")) {
+                isInStep = true;
                 loadings += Boolean.parseBoolean(words[3]) ? 0 : 1;
                 return new Outcome(words[1], Long.parseLong(words[2]));
             }

@@ -47,7 +47,7 @@ final class SimulatedJvmMain {
                     "org.slf4j",
                     "org.snakeyaml");
 
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws InterruptedException, IOException {
         PrintStream answers = System.out;
         PrintStream log = System.err;
         if (Requirements.whyNot().isEmpty()) {
@@ -66,6 +66,7 @@ final class SimulatedJvmMain {
             }
             if (request[1].equals(SimulatedJvm.TRY)) {
                 simulation.world.net.traffic.neverRecord();
+                simulation.world.events.record();
             }
             long debuggedAt = Long.parseLong(request[2]);
             if (debuggedAt >= 0) {
@@ -90,6 +91,11 @@ final class SimulatedJvmMain {
                 // Its threads cannot be ended.
                 log.println(e.getMessage());
                 Runtime.getRuntime().halt(1);
+            }
+            if (request[1].equals(SimulatedJvm.TRY)) {
+                EventFile.write(
+                        simulation.world.events.recorded(),
+                        InsideRun.FOLDER.resolve(EventFile.NAME));
             }
             answers.printf(
                     Locale.ROOT,

@@ -1,0 +1,83 @@
+package dev.ordeal.workloads.session;
+
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.results.record.RecordDigests;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.virtual.world.Event;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.sim.Coverage;
+import dev.ordeal.workloads.sim.Simulation;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/// A run in virtual time that was judged where it ran, and has left no record.
+///
+/// @param expected what the programs and their description expect to happen sometimes, and whether it did
+public record Attempt(
+        Simulation.Outcome outcome, List<Event> events, Map<String, Boolean> expected) {
+    private static final Set<SimulatedJvm> BUSY = ConcurrentHashMap.newKeySet();
+
+    /// Carries out a scenario in a JVM that may have carried out others. So a violation has yet to be repeated in a new one.
+    ///
+    /// @throws RuntimeException if the run failed
+    public static Attempt of(Scenario scenario, List<String> checks, NodeOptions options) {
+        SimulatedJvm jvm = SimulatedJvm.idleOrNew(LiveClusters.options(scenario));
+        try {
+            return in(jvm, scenario, checks, options);
+        } finally {
+            jvm.release();
+        }
+    }
+
+    /// Lets the attempts of this process that are under way fail at once.
+    public static void abortAll() {
+        BUSY.forEach(SimulatedJvm::kill);
+    }
+
+    static Attempt in(
+            SimulatedJvm jvm, Scenario scenario, List<String> checks, NodeOptions options) {
+        long nanos;
+        BUSY.add(jvm);
+        try {
+            nanos = jvm.attempt(scenario, options).nanos();
+        } finally {
+            BUSY.remove(jvm);
+        }
+        RunDirectory directory = jvm.lastTry();
+        OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault());
+        directory.write(Session.facts(scenario.spec(), checks, 0, now, "", List.of()).inSearch());
+        CheckPrograms.write(directory, scenario.spec().checkPrograms());
+        RecordDigests.write(directory);
+        RunRecord record = JudgedRun.record(directory);
+        Judgement judgement = new Judge().judge(record, Bounds.defaults());
+        Set<Integer> struck =
+                record.history()
+                        .nemesis(FaultInjected.class)
+                        .map(event -> event.fault().id())
+                        .collect(Collectors.toSet());
+        List<Strike> strikes =
+                scenario.plan().strikes().stream()
+                        .filter(strike -> strike.trigger() == null || struck.contains(strike.id()))
+                        .toList();
+        return new Attempt(
+                new Simulation.Outcome(
+                        record, judgement, strikes, Coverage.of(record.history()), nanos),
+                EventFile.read(directory.path().resolve(EventFile.NAME)),
+                directory.expected());
+    }
+
+    public History history() {
+        return outcome.record().history();
+    }
+}
