@@ -17,6 +17,7 @@ import dev.ordeal.workloads.cli.night.NightlyCommand;
 import dev.ordeal.workloads.cli.results.ResultsCommand;
 import dev.ordeal.workloads.cli.results.ServeCommand;
 import dev.ordeal.workloads.cli.results.TimingCommand;
+import dev.ordeal.workloads.cli.run.ExploreCommand;
 import dev.ordeal.workloads.cli.run.MergeCommand;
 import dev.ordeal.workloads.cli.run.ReplayCommand;
 import dev.ordeal.workloads.cli.run.RunCommand;
@@ -64,6 +65,7 @@ public final class Main {
     private static final Class<?>[] COMMANDS = {
         InitCommand.class,
         RunCommand.class,
+        ExploreCommand.class,
         MergeCommand.class,
         ReplayCommand.class,
         ShrinkCommand.class,
@@ -81,7 +83,7 @@ public final class Main {
 
     /// What somebody needs in the first week.
     private static final List<String> FIRST =
-            List.of("init", "run", "check", "replay", "shrink", "doctor");
+            List.of("init", "run", "explore", "check", "replay", "shrink", "doctor");
 
     static {
         // Picocli sorts options, and numbers its completion script, in the user's language.
@@ -95,6 +97,7 @@ public final class Main {
         return switch (name) {
             case "check" -> Optional.of(CheckCommand.class);
             case "run" -> Optional.of(RunCommand.class);
+            case "explore" -> Optional.of(ExploreCommand.class);
             case "verify" -> Optional.of(VerifyCommand.class);
             default ->
                     CommandSource.sources().stream()

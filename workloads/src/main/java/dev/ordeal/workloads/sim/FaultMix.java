@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 
 /// Selects the faults that are frequent in a run. Most bugs need a few faults of any kind. Some bugs need the same few faults
 /// several times in a row, which is too improbable if all faults are equally frequent.
-enum FaultMix {
+public enum FaultMix {
     /// Each kind with a probability of 2/5, and half of its variants. A run may have no faults.
     ANY,
 
@@ -49,8 +49,10 @@ enum FaultMix {
 
     private static final List<Fault> FAULTS = Faults.all().stream().filter(Fault::isDrawn).toList();
 
+    /// Draws a mix.
+    ///
     /// @param seed of the run. The rolling laggard has random numbers of its own, so that the other seeds keep their runs
-    static FaultMix drawn(long seed, RandomGenerator random) {
+    public static FaultMix drawn(long seed, RandomGenerator random) {
         int draw = random.nextInt(100);
         if (new SplittableRandom(seed * 31 + LAGGARD).nextInt(SEEDS_PER_LAGGARD) == 0) {
             return ROLLING_LAGGARD;
@@ -65,9 +67,13 @@ enum FaultMix {
     }
 
     List<Fault> faults(RandomGenerator random) {
+        return faults(FAULTS, random);
+    }
+
+    public List<Fault> faults(List<Fault> candidates, RandomGenerator random) {
         List<Fault> faults = new ArrayList<>();
         Map<String, Boolean> kinds = new TreeMap<>();
-        for (Fault fault : FAULTS) {
+        for (Fault fault : candidates) {
             int percent =
                     switch (this) {
                         case ANY -> 0;
@@ -108,7 +114,7 @@ enum FaultMix {
 
     /// Draws the pace: from a fifth to twice the usual durations, mostly short ones, so that a run has many strikes. In a special
     /// mix, strikes are even shorter: about as long as an election. A laggard is away for longer, and the next one follows at once.
-    FaultPace pace(RandomGenerator random) {
+    public FaultPace pace(RandomGenerator random) {
         return switch (this) {
             case ANY -> new FaultPace(factor(random, 0.2), factor(random, 0.2));
             case FAILING_LEADERS, CHANGING_MEMBERS ->

@@ -25,15 +25,19 @@ final class DiskOption {
         if (name == null) {
             return scenario;
         }
-        new Choices(() -> Stream.of(DiskKind.values()).map(DiskKind::toString).toList())
-                .requireFor("--disk", name);
-        DiskKind kind = DiskKind.named(name).orElseThrow();
+        DiskKind kind = kind(name);
         Scenario chosen = scenario.withDisk(kind);
         WrongArgument.when(
                 !scenario.spec().cluster().isVirtual() || chosen.disk() != kind,
                 "--disk %s needs --cluster virtual",
                 name);
         return chosen;
+    }
+
+    static DiskKind kind(String name) {
+        new Choices(() -> Stream.of(DiskKind.values()).map(DiskKind::toString).toList())
+                .requireFor("--disk", name);
+        return DiskKind.named(name).orElseThrow();
     }
 
     /// The end of a command line that has this option.

@@ -72,6 +72,7 @@ public final class MergeCommand extends OrdealCommand {
                 switch (shards.getFirst().command()) {
                     case "check" -> ResultTable.print(shards, out());
                     case "run" -> runs(shards);
+                    case "explore" -> SearchText.merge(shards, out());
                     default -> elsewhere(shards);
                 };
         if (campaign.missing().isEmpty()) {

@@ -13,6 +13,8 @@ import dev.ordeal.workloads.cli.terminal.Output;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.explore.Tries;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
@@ -110,14 +112,22 @@ final class RecordOptions {
     /// @throws WrongArgument if one of them is wrong; then there is no folder for the run
     Session session(Scenario scenario, Path folder) {
         List<String> ignored = ignore.checks(scenario.spec().checks());
-        List<String> failures;
+        List<String> failures = failures();
+        Session session = Session.begin(scenario, folder, scenario.spec().title());
+        return session.ignoring(ignored).allowing(failures).withStartTimeout(startTimeout);
+    }
+
+    private List<String> failures() {
         try {
-            failures = new LogRules(List.of(), allowed).allowed();
+            return new LogRules(List.of(), allowed).allowed();
         } catch (IllegalArgumentException e) {
             throw new WrongArgument("--allow: " + e.getMessage(), e);
         }
-        Session session = Session.begin(scenario, folder, scenario.spec().title());
-        return session.ignoring(ignored).allowing(failures).withStartTimeout(startTimeout);
+    }
+
+    /// The same options for runs without a record.
+    Tries tries(RunSpec spec) {
+        return new Tries(new NodeOptions(startTimeout, failures()), ignore.checks(spec.checks()));
     }
 
     /// @throws WrongArgument if the cluster cannot carry out the scenario
@@ -186,7 +196,7 @@ final class RecordOptions {
     }
 
     /// Announces a download, because it delays the start of the first node.
-    private void announceDownload(TestedSystem system) {
+    void announceDownload(TestedSystem system) {
         if (system instanceof Downloaded downloaded && !downloaded.download().present()) {
             Download of = downloaded.download();
             messages().printf("%s is not in the cache: ", system.name());

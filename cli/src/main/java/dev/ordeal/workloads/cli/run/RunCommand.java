@@ -38,7 +38,6 @@ import dev.ordeal.workloads.workload.Workload;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -328,7 +327,7 @@ public final class RunCommand extends OrdealCommand {
 
     public Scenario scenario(RunSpec spec) {
         Conditions calm = Conditions.calm(tuning(spec));
-        FaultPace faultPace = faultPace();
+        FaultPace faultPace = faultPace(pace);
         Scenario scenario =
                 load.equals(PLAIN)
                         ? Scenario.of(spec, calm)
@@ -340,7 +339,7 @@ public final class RunCommand extends OrdealCommand {
         return disk.applyTo(scenario.withDisk(DiskKind.drawn(spec.seed())));
     }
 
-    private FaultPace faultPace() {
+    static FaultPace faultPace(String pace) {
         if (pace.isEmpty()) {
             return FaultPace.USUAL;
         }
@@ -443,20 +442,9 @@ public final class RunCommand extends OrdealCommand {
     }
 
     private List<String> typed(Set<String> leftOut) {
-        List<String> words = new ArrayList<>(List.of("run", workload));
-        for (var option : commandLine().getCommandSpec().options()) {
-            String name = option.longestName();
-            if (commandLine().getParseResult().hasMatchedOption(option)
-                    && !OF_SEEDS.contains(name)
-                    && !List.of("--json", "--help").contains(name)
-                    && !leftOut.contains(name)) {
-                if (option.arity().max() == 0) {
-                    words.add(name);
-                } else {
-                    option.originalStringValues().forEach(it -> words.addAll(List.of(name, it)));
-                }
-            }
-        }
-        return words;
+        return TypedOptions.after(
+                List.of("run", workload),
+                commandLine(),
+                name -> OF_SEEDS.contains(name) || leftOut.contains(name));
     }
 }

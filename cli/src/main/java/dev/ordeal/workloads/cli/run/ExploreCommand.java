@@ -1,0 +1,210 @@
+package dev.ordeal.workloads.cli.run;
+
+import dev.ordeal.nemesis.jvm.LinuxCluster;
+import dev.ordeal.workloads.cli.terminal.Choices;
+import dev.ordeal.workloads.cli.terminal.Interrupt;
+import dev.ordeal.workloads.cli.terminal.MasterOption;
+import dev.ordeal.workloads.cli.terminal.OrdealCommand;
+import dev.ordeal.workloads.cli.terminal.ShardOption;
+import dev.ordeal.workloads.cli.terminal.SystemOptions;
+import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.explore.Exploration;
+import dev.ordeal.workloads.explore.Journal;
+import dev.ordeal.workloads.explore.SearchSummary;
+import dev.ordeal.workloads.explore.Space;
+import dev.ordeal.workloads.explore.Tries;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.Session;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "explore",
+        description =
+                "Searches for a violation in virtual time. It chooses faults, loads and settings itself, learns from each try, and shrinks and explains what it finds.",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:valid",
+            "1:violated",
+            "2:undecided",
+            "254:bad arguments",
+            "255:the tool itself failed"
+        },
+        footer = {
+            "",
+            "Example:",
+            "  ordeal explore register --system ordeal.yaml --budget 10m",
+            "",
+            "Ctrl-C or SIGTERM ends the search, and --resume goes on with it."
+        })
+public final class ExploreCommand extends OrdealCommand {
+    /// The options that say how far a search gets and where. A night chooses these itself.
+    public static final Set<String> OF_EXTENT =
+            Set.of(
+                    "--seed",
+                    "--budget",
+                    "--tries",
+                    "--resume",
+                    "--keep-going",
+                    "--shard",
+                    "--master");
+
+    @Parameters(
+            paramLabel = "WORKLOAD",
+            completionCandidates = Choices.Workloads.class,
+            description = "As for run, such as register.")
+    private String workload;
+
+    @Option(
+            names = "--budget",
+            paramLabel = "DURATION",
+            defaultValue = "10m",
+            description =
+                    "How long to search, on all cores. To shrink and explain a violation takes up to about two minutes more. Default: ${DEFAULT-VALUE}.")
+    private Duration budget;
+
+    @Option(
+            names = "--tries",
+            paramLabel = "N",
+            description = "End after this number of tries, if the budget lasts.")
+    private long mostTries = Long.MAX_VALUE;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description =
+                    "The same seed gives the same tries on any number of cores. Default: random.")
+    private @Nullable Long seed;
+
+    @Option(
+            names = "--keep-going",
+            description = "Go on after a violation, and report one for each cause.")
+    private boolean keepGoing;
+
+    @Option(
+            names = "--resume",
+            description =
+                    "Go on with the search that had the same options and --seed. The system must be the same, too.")
+    private boolean resumes;
+
+    @Mixin private SpaceOptions narrowing;
+    @Mixin private SystemOptions systemOptions;
+    @Mixin private ShardOption shard;
+    @Mixin private MasterOption master;
+    @Mixin private RecordOptions record;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help message and exit.")
+    @SuppressWarnings("UnusedVariable") // picocli reads it
+    private boolean help;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        WrongArgument.when(
+                !budget.isPositive() || mostTries < 1, "--budget and --tries must be above 0");
+        WrongArgument.when(
+                seed == null && (resumes || shard.isGiven()), "--resume and --shard need --seed");
+        long chosen = seed == null ? new SecureRandom().nextInt(1_000_000_000) : seed;
+        // Shards share nothing, so each is a search with a seed of its own.
+        Space space =
+                space(
+                        shard.of(
+                                chosen,
+                                (first, part) -> first + (part.number() - 1) * 1_000_000_000L));
+        Optional<Integer> elsewhere = master.answerElsewhere();
+        if (elsewhere.isPresent()) {
+            return elsewhere.get();
+        }
+        PrintWriter messages = record.messages();
+        SearchSummary summary;
+        try (SearchPrinter printer =
+                new SearchPrinter(
+                        record,
+                        keepGoing,
+                        typed(Set.of("--seed", "--resume", "--shard", "--around")))) {
+            Exploration exploration = exploration(space, record.results(), printer);
+            messages.println(Program.command(typed(Set.of("--seed"))) + " --seed " + chosen);
+            record.announceDownload(Choices.system(space.base().system()));
+            Interrupt handler = Interrupt.stopping(" the search", exploration::interrupt, messages);
+            try (handler) {
+                summary = exploration.run(master.campaign(), budget, mostTries);
+            }
+        }
+        SearchText.print(summary, messages);
+        messages.printf(
+                "to go on: %s --seed %s --resume%n",
+                Program.command(typed(Set.of("--seed", "--resume", "--tries"))), chosen);
+        shard.write(
+                "explore",
+                Map.of("command", identity(), "seed", chosen),
+                summary,
+                record.results(),
+                "explore-" + title(space, chosen),
+                messages);
+        if (record.json()) {
+            out().println(SearchText.json(summary));
+        }
+        messages.println(SearchText.verdict(summary));
+        return summary.exitCode().number();
+    }
+
+    /// What the options let a search draw.
+    ///
+    /// @throws WrongArgument if one is wrong
+    public Space space(long chosenSeed) {
+        return narrowing.space(workload, chosenSeed, systemOptions);
+    }
+
+    public Exploration exploration(Space space, Path results, Exploration.Listener listener) {
+        Tries tries = record.tries(space.base());
+        LinuxCluster.requireMachine();
+        Journal journal =
+                new Journal(results.resolve("searches").resolve(title(space, space.base().seed())));
+        WrongArgument.when(
+                resumes && !journal.exists(),
+                "%s has no search with these options and this seed: leave out --resume",
+                results);
+        if (!resumes) {
+            journal.clear();
+        }
+        return new Exploration(space, tries, journal, listener);
+    }
+
+    /// Begins the recorded run of a finding.
+    public Session begin(Scenario scenario, Path results) {
+        return record.session(scenario, results);
+    }
+
+    private String title(Space space, long ofSeed) {
+        String subject = space.base().with(List.of()).title().replace("-no-faults", "");
+        return "%s-%s-%s"
+                .formatted(subject, HexFormat.of().toHexDigits(identity().hashCode()), ofSeed);
+    }
+
+    /// The options that decide about the tries.
+    private String identity() {
+        Set<String> leftOut = new HashSet<>(OF_EXTENT);
+        leftOut.addAll(List.of("--results", "--plugins", "--private", "--keep"));
+        return String.join(" ", typed(leftOut));
+    }
+
+    private List<String> typed(Set<String> leftOut) {
+        return TypedOptions.after(List.of("explore", workload), commandLine(), leftOut::contains);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.ordeal.workloads.cli.run;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.workloads.campaign.ShardFile;
+import dev.ordeal.workloads.explore.Reach;
+import dev.ordeal.workloads.explore.SearchSummary;
+import dev.ordeal.workloads.session.ExitCode;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The end of a search, in words and as JSON.
+final class SearchText {
+    private static final String BARS = "▁▂▃▄▅▆▇█";
+    private static final int MOST_DOUBTS = 5;
+
+    private SearchText() {}
+
+    static String hours(long nanos) {
+        return String.format(Locale.ROOT, "%.2f virtual hours", nanos / 3.6e12);
+    }
+
+    static void print(SearchSummary summary, PrintWriter out) {
+        out.printf(
+                "Tries: %s in %s: %s valid, %s violated, %s undecided, %s failed%n",
+                summary.tries(),
+                hours(summary.virtualNanos()),
+                summary.count(ExitCode.VALID),
+                summary.count(ExitCode.VIOLATED),
+                summary.count(ExitCode.UNDECIDED),
+                summary.count(ExitCode.FAILED));
+        summary.doubts().stream()
+                .limit(MOST_DOUBTS)
+                .forEach(doubt ->
+                        out.printf(
+                                "  %s like %s: %s%n",
+                                doubt.tries(), doubt.plan(), Printable.line(doubt.cause())));
+        summary.discoveries()
+                .forEach(found ->
+                        out.printf("  %s: %s%n", found.run(), Printable.line(found.cause())));
+        if (summary.discoveries().isEmpty() && summary.tries() > 0) {
+            print(summary.reach(), out);
+            printCurve(summary.curve(), out);
+        }
+    }
+
+    private static void print(Reach reach, PrintWriter out) {
+        out.printf(
+                Locale.ROOT,
+                "Nodes: %s; faults are scaled to an election of %.2f s%n",
+                listed(reach.nodeCounts().stream().sorted()),
+                reach.electionNanos() / 1e9);
+        out.println("Faults: " + listed(those(reach.faults(), true)));
+        out.println(
+                "Kinds of events: "
+                        + listed(
+                                reach.events().entrySet().stream()
+                                        .map(kinds -> kinds.getValue() + " " + kinds.getKey())));
+        Map<String, Boolean> goals = new TreeMap<>(reach.milestones());
+        goals.putAll(reach.expected());
+        those(reach.faults(), false)
+                .forEach(kind -> goals.put("the fault " + kind + " took effect", false));
+        those(goals, true).forEach(what -> out.println("Reached: " + Printable.line(what)));
+        those(goals, false).forEach(what -> out.println("Never: " + Printable.line(what)));
+    }
+
+    private static Stream<String> those(Map<String, Boolean> goals, boolean reached) {
+        return goals.entrySet().stream()
+                .filter(goal -> goal.getValue() == reached)
+                .map(Map.Entry::getKey);
+    }
+
+    private static String listed(Stream<?> items) {
+        String list = items.map(Object::toString).collect(Collectors.joining(", "));
+        return list.isEmpty() ? "none" : list;
+    }
+
+    private static void printCurve(List<Integer> curve, PrintWriter out) {
+        int total = curve.getLast();
+        StringBuilder bars = new StringBuilder();
+        curve.forEach(count ->
+                bars.append(BARS.charAt(count * (BARS.length() - 1) / Math.max(1, total))));
+        int late = total - curve.get(curve.size() / 2 - 1);
+        String advice =
+                50 * late > total
+                        ? "more time would show more"
+                        : "more time would mostly vary what was seen; settings and chores lead elsewhere";
+        out.printf(
+                "Behaviours: %s %s, of which %s came in the second half: %s%n",
+                bars, total, late, advice);
+    }
+
+    static String verdict(SearchSummary summary) {
+        return summary.exitCode() + ": " + Printable.line(summary.sentence());
+    }
+
+    static ObjectNode json(SearchSummary summary) {
+        ObjectNode json =
+                StoredJson.JSON
+                        .createObjectNode()
+                        .put("verdict", summary.exitCode().name().toLowerCase(Locale.ROOT))
+                        .put("sentence", summary.sentence())
+                        .put("tries", summary.tries());
+        return json.setAll(StoredJson.JSON.<ObjectNode>valueToTree(summary));
+    }
+
+    /// Prints the result of each shard, and the worst verdict.
+    static ExitCode merge(List<ShardFile> shards, PrintWriter out) {
+        List<SearchSummary> summaries = new ArrayList<>();
+        for (ShardFile shard : shards) {
+            summaries.add(shard.results(SearchSummary.class));
+            out.println("shard " + shard.shard());
+            print(summaries.getLast(), out);
+        }
+        ExitCode worst = ExitCode.worst(summaries.stream().map(SearchSummary::exitCode).toList());
+        out.println(
+                worst == ExitCode.VALID
+                        ? "VALID: no violation in %s tries"
+                                .formatted(summaries.stream().mapToInt(SearchSummary::tries).sum())
+                        : verdict(
+                                summaries.stream()
+                                        .filter(summary -> summary.exitCode() == worst)
+                                        .findFirst()
+                                        .orElseThrow()));
+        return worst;
+    }
+}

@@ -1,0 +1,172 @@
+package dev.ordeal.workloads.cli.run;
+
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.workloads.cli.terminal.Choices;
+import dev.ordeal.workloads.cli.terminal.Clusters;
+import dev.ordeal.workloads.cli.terminal.SystemOptions;
+import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.explore.Space;
+import dev.ordeal.workloads.explore.Tolerance;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.LiveClusters;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options of `run` that narrow a search.
+final class SpaceOptions {
+    @Option(
+            names = "--system",
+            paramLabel = "NAME",
+            completionCandidates = Choices.SystemNames.class,
+            description =
+                    "The tested system: a name that ordeal systems lists, or an ordeal.yaml. Default: ${DEFAULT-VALUE}.")
+    private String system = RunSpec.DEFAULT_SYSTEM;
+
+    @Option(names = "--version", paramLabel = "VERSION", description = "The version of the system.")
+    private @Nullable String version;
+
+    @Option(names = "--mode", paramLabel = "NAME", description = "A mode of the system.")
+    private @Nullable String mode;
+
+    @Option(
+            names = "--around",
+            paramLabel = "PLAN",
+            description =
+                    "Test a fix: try variants of this plan.json, with other randomness and other tails.")
+    private @Nullable Path around;
+
+    @Option(
+            names = "--faults",
+            paramLabel = "LIST",
+            completionCandidates = Choices.FaultKinds.class,
+            description =
+                    "Only these faults: those of run, and swizzle, starve, hold, fail and chore. Default: all that the system claims to bear.")
+    private @Nullable String faults;
+
+    @Option(
+            names = "--time",
+            paramLabel = "DURATION",
+            description = "The length of each try's load. Default: drawn, like the next seven.")
+    private @Nullable Duration time;
+
+    @Option(
+            names = "--pace",
+            paramLabel = "DURATION[,GAP]",
+            description = "How long faults last, and the gaps between those at random times.")
+    private String pace = "";
+
+    @Option(names = "--nodes", paramLabel = "N", description = "The number of nodes.")
+    private @Nullable Integer nodes;
+
+    @Option(names = "--clients", paramLabel = "N", description = "The number of clients.")
+    private @Nullable Integer clients;
+
+    @Option(names = "--rate", paramLabel = "N", description = "Operations started per second.")
+    private @Nullable Double rate;
+
+    @Option(names = "--keys", paramLabel = "N", description = "The number of keys.")
+    private @Nullable Integer keys;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description = "How long a client waits for an answer.")
+    private @Nullable Duration timeout;
+
+    @Option(
+            names = "--disk",
+            paramLabel = "KIND",
+            description = "The kind of disk: strict or lenient.")
+    private @Nullable String disk;
+
+    @Option(
+            names = "--bug",
+            paramLabel = "ID",
+            completionCandidates = Choices.PlantedBugs.class,
+            description = "Plant this bug in every node of ordeal-raft.")
+    private @Nullable String bug;
+
+    @Option(names = "--cluster", hidden = true)
+    private String cluster = ClusterKind.VIRTUAL.toString();
+
+    /// @throws WrongArgument if an option is wrong
+    Space space(String workload, long seed, SystemOptions systemOptions) {
+        ClusterKind kind = Clusters.kind(cluster, ClusterKind.values());
+        WrongArgument.when(
+                !kind.hasDiskKinds(),
+                "explore needs --cluster virtual; on %s, search with run --seeds",
+                cluster);
+        String name =
+                system
+                        + (version == null ? "" : Systems.VERSION + version)
+                        + (mode == null ? "" : Systems.MODE + mode);
+        TestedSystem tested = kind.running(Choices.system(name));
+        new Choices.PlantedBugs().require("bug", bug);
+        Set<Space.Part> fixed = EnumSet.noneOf(Space.Part.class);
+        return WrongArgument.ifRefused(() -> {
+            RunSpec calm =
+                    new RunSpec(
+                            Choices.workload(workload),
+                            name,
+                            List.of(),
+                            given(time, Duration.ofSeconds(1), Space.Part.TIME, fixed),
+                            seed,
+                            given(nodes, tested.usualNodes(), Space.Part.NODES, fixed),
+                            given(clients, Services.MOST_NODES, Space.Part.CLIENTS, fixed),
+                            given(rate, 1.0, Space.Part.RATE, fixed),
+                            given(keys, 1, Space.Part.KEYS, fixed),
+                            given(timeout, Duration.ofSeconds(1), Space.Part.TIMEOUT, fixed),
+                            kind,
+                            bug,
+                            systemOptions.chosen(tested),
+                            false);
+            RunSpec base =
+                    calm.with(
+                            faults == null
+                                    ? Tolerance.faults(calm)
+                                    : Tolerance.parse(faults, calm));
+            LiveClusters.requireFaults(base);
+            return new Space(
+                    base,
+                    fixed,
+                    pace.isEmpty() ? null : RunCommand.faultPace(pace),
+                    disk == null ? null : DiskOption.kind(disk),
+                    finding(base));
+        });
+    }
+
+    private @Nullable Scenario finding(RunSpec base) {
+        if (around == null) {
+            return null;
+        }
+        Scenario plan =
+                Plans.read(Files.isDirectory(around) ? new RunDirectory(around).plan() : around);
+        String planned = plan.spec().workload().name();
+        WrongArgument.when(
+                !planned.equals(base.workload().name()),
+                "%s is a plan of the workload %s: name that one",
+                around,
+                planned);
+        return plan.planting(null).on(base.cluster()).of(base.system()).planting(bug);
+    }
+
+    private static <T> T given(
+            @Nullable T typed, T placeholder, Space.Part part, Set<Space.Part> fixed) {
+        if (typed == null) {
+            return placeholder;
+        }
+        fixed.add(part);
+        return typed;
+    }
+}

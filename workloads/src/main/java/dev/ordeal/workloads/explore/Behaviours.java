@@ -1,0 +1,111 @@
+package dev.ordeal.workloads.explore;
+
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.virtual.world.Event;
+import dev.ordeal.workloads.session.Attempt;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Names what a try has shown, without nodes, numbers and times: so another try can show the same.
+final class Behaviours {
+    // The beginnings of the names
+    static final String EVENT = "event ";
+    static final String IN_START = "start ";
+    static final String PAIR = "pair ";
+    static final String FAULT = "fault ";
+    static final String EXPECTED = "expected ";
+    static final String REACHED = "reached ";
+
+    static final String NEW_LEADER = "another node became leader";
+
+    /// The time of what did not happen in the load.
+    static final long NO_TIME = -1;
+
+    private final Map<String, Long> firstNanos = new LinkedHashMap<>();
+    private final long loadNanos;
+    private final long healNanos;
+
+    private Behaviours(History history) {
+        loadNanos = phaseNanos(history, RunPhase.LOAD);
+        healNanos = phaseNanos(history, RunPhase.HEAL);
+    }
+
+    /// When a phase began; the end of the history if it never did.
+    static long phaseNanos(History history, RunPhase phase) {
+        return history.nemesis(NemesisEvent.PhaseEntered.class)
+                .filter(entered -> entered.phase() == phase)
+                .mapToLong(NemesisEvent::timeNanos)
+                .findFirst()
+                .orElse(history.endNanos());
+    }
+
+    /// Each with the time of the load at which it first showed.
+    static Map<String, Long> of(Attempt attempt) {
+        History history = attempt.history();
+        Behaviours seen = new Behaviours(history);
+        seen.addEvents(attempt.events());
+        seen.addPairs(attempt.events(), EventCatalog::isLine);
+        seen.addPairs(attempt.events(), EventCatalog::isOfDisk);
+        history.nemesis(NemesisEvent.FaultProbed.class)
+                .filter(NemesisEvent.FaultProbed::effective)
+                .forEach(probe -> seen.add(FAULT + faultName(probe.fault().fault()), NO_TIME));
+        if (history.nemesis(NemesisEvent.LeaderSeen.class)
+                        .map(NemesisEvent.LeaderSeen::leader)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .count()
+                > 1) {
+            seen.add(REACHED + NEW_LEADER, NO_TIME);
+        }
+        attempt.expected()
+                .forEach((what, happened) -> {
+                    seen.add(EXPECTED + what, NO_TIME);
+                    if (happened) {
+                        seen.add(REACHED + what, seen.healNanos - 1);
+                    }
+                });
+        return seen.firstNanos;
+    }
+
+    /// The kind of a fault, or the whole name of a chore.
+    static String faultName(String text) {
+        return text.startsWith("chore ") ? text : text.split(" ", 2)[0];
+    }
+
+    private void addEvents(List<Event> events) {
+        Set<String> inStart = new HashSet<>();
+        Set<String> later = new HashSet<>();
+        for (Event event : events) {
+            boolean isInStart = event.nanos() < loadNanos;
+            if ((isInStart ? inStart : later).add(event.kind())) {
+                add((isInStart ? IN_START : EVENT) + event.kind(), event.nanos());
+            }
+        }
+    }
+
+    /// What follows what on one node.
+    private void addPairs(List<Event> events, Predicate<String> group) {
+        Map<String, String> lastByNode = new HashMap<>();
+        Set<List<String>> pairs = new HashSet<>();
+        for (Event event : events) {
+            String before =
+                    group.test(event.kind()) ? lastByNode.put(event.machine(), event.kind()) : null;
+            if (before != null && pairs.add(List.of(before, event.kind()))) {
+                add(PAIR + before + " > " + event.kind(), event.nanos());
+            }
+        }
+    }
+
+    private void add(String name, long nanos) {
+        firstNanos.putIfAbsent(
+                name, nanos >= loadNanos && nanos < healNanos ? nanos - loadNanos : NO_TIME);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.ordeal.workloads.explore;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/// The plans that were the first to show something, and how many tries have shown that since. What stays rare is drawn most.
+final class Corpus {
+    private static final int MOST_PLANS = 300;
+    private static final int TOURNAMENT = 5;
+
+    /// @param atNanos the time of the load at which the plan shows the behaviour
+    record Entry(int number, String behaviour, long atNanos, Candidate plan) {}
+
+    private final Map<Integer, Integer> triesByBehaviour = new HashMap<>();
+
+    /// For each plan, what was new in it.
+    private final List<List<Entry>> plans = new ArrayList<>();
+
+    void count(int behaviour) {
+        triesByBehaviour.merge(behaviour, 1, Integer::sum);
+    }
+
+    void keep(List<Entry> news) {
+        if (plans.size() == MOST_PLANS) {
+            plans.sort(
+                    Comparator.comparingInt(
+                            entries -> entries.stream().mapToInt(this::tries).min().orElseThrow()));
+            plans.removeLast();
+        }
+        plans.add(news);
+    }
+
+    Optional<Entry> rare(Predicate<String> wanted, Dice dice) {
+        List<Entry> entries =
+                plans.stream()
+                        .flatMap(List::stream)
+                        .filter(entry -> wanted.test(entry.behaviour))
+                        .toList();
+        return IntStream.range(0, entries.isEmpty() ? 0 : TOURNAMENT)
+                .mapToObj(round -> dice.oneOf(entries))
+                .min(Comparator.comparingInt(this::tries));
+    }
+
+    private int tries(Entry entry) {
+        return triesByBehaviour.getOrDefault(entry.number, 0);
+    }
+}

@@ -1,0 +1,72 @@
+package dev.ordeal.workloads.explore;
+
+import dev.ordeal.virtual.world.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The kinds of events that earlier tries have shown. A group is drawn first, so that hundreds of lines of a log do not crowd out five files.
+final class EventCatalog {
+    private final List<String> ofDisk = new ArrayList<>();
+    private final List<String> sends = new ArrayList<>();
+    private final List<String> answers = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
+    private final List<String> ofStart = new ArrayList<>();
+
+    void add(String kind) {
+        group(kind).add(kind);
+    }
+
+    void addOfStart(String kind) {
+        if (isOfDisk(kind)) {
+            ofStart.add(kind);
+        }
+    }
+
+    private List<String> group(String kind) {
+        return switch (verb(kind)) {
+            case Event.SEND -> sends;
+            case Event.ANSWER -> answers;
+            case Event.LOG -> lines;
+            default -> ofDisk;
+        };
+    }
+
+    static String verb(String kind) {
+        return kind.split(" ", 2)[0];
+    }
+
+    static boolean isOfDisk(String kind) {
+        return !Event.isMessage(kind) && !isLine(kind);
+    }
+
+    static boolean isLine(String kind) {
+        return kind.startsWith(Event.LOG + " ");
+    }
+
+    static boolean writesOrSyncs(String kind) {
+        return kind.startsWith("write ") || kind.startsWith("fsync ");
+    }
+
+    Optional<String> any(Dice dice) {
+        return from(
+                List.of(ofDisk, ofDisk, ofDisk, sends, sends, sends, lines, lines, answers), dice);
+    }
+
+    Optional<String> message(Dice dice) {
+        return from(List.of(sends, sends, sends, sends, answers), dice);
+    }
+
+    Optional<String> ofDisk(Dice dice) {
+        return from(List.of(ofDisk), dice);
+    }
+
+    Optional<String> ofStart(Dice dice) {
+        return from(List.of(ofStart), dice);
+    }
+
+    private static Optional<String> from(List<List<String>> groups, Dice dice) {
+        List<List<String>> known = groups.stream().filter(group -> !group.isEmpty()).toList();
+        return known.isEmpty() ? Optional.empty() : Optional.of(dice.oneOf(dice.oneOf(known)));
+    }
+}

@@ -1,0 +1,37 @@
+package dev.ordeal.workloads.explore;
+
+import java.util.Base64;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// What a search keeps of a try.
+///
+/// @param observation with only those behaviours that no earlier try had
+/// @param known the numbers of the others, as a set of bits in Base64
+record Lesson(Observation observation, String known) {
+    private static final int MOST_BEHAVIOURS = 30_000;
+
+    static Lesson of(Observation observation, Map<String, Integer> numbers) {
+        BitSet known = new BitSet();
+        Map<String, Long> news = new LinkedHashMap<>();
+        observation
+                .behaviours()
+                .forEach((name, nanos) -> {
+                    Integer number = numbers.get(name);
+                    if (number != null) {
+                        known.set(number);
+                    } else if (numbers.size() < MOST_BEHAVIOURS
+                            || name.startsWith(Behaviours.REACHED)) {
+                        news.put(name, nanos);
+                    }
+                });
+        return new Lesson(
+                observation.with(news), Base64.getEncoder().encodeToString(known.toByteArray()));
+    }
+
+    IntStream knownNumbers() {
+        return BitSet.valueOf(Base64.getDecoder().decode(known)).stream();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.ordeal.workloads.explore;
+
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
+import java.util.ArrayList;
+import java.util.List;
+
+/// One [Swizzle][dev.ordeal.nemesis.fault.Swizzle] after the other, mostly around the leader and for longer than an election.
+record LinkByLink() implements Way {
+    @Override
+    public int percent() {
+        return 30;
+    }
+
+    @Override
+    public List<Strike> strikes(Stretch stretch) {
+        Dice dice = stretch.dice();
+        List<Fault> swizzles = stretch.faults(fault -> fault.kind().equals("swizzle"));
+        List<Fault> ofLeader = swizzles.stream().filter(Fault::aimsAtTheLeader).toList();
+        long election = stretch.electionNanos();
+        List<Strike> strikes = new ArrayList<>();
+        long at = stretch.fromNanos() + dice.between(0, election / 2);
+        while (!swizzles.isEmpty() && at + election < stretch.toNanos()) {
+            Fault fault = dice.oneOf(!ofLeader.isEmpty() && dice.percent(70) ? ofLeader : swizzles);
+            long duration =
+                    dice.percent(80)
+                            ? dice.logBetween(3 * election / 2, 4 * election)
+                            : stretch.anyDuration();
+            strikes.add(stretch.strike(at, duration, fault));
+            at = strikes.getLast().endNanos() + dice.logBetween(election / 5, 2 * election);
+        }
+        return strikes;
+    }
+}

@@ -1,0 +1,198 @@
+package dev.ordeal.workloads.explore;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Draws the plan of a try from what earlier generations have shown. The first tries are surveys, one for each number of nodes: they show
+/// whether the system runs with it, list its events, and measure an election.
+final class Planner {
+    private static final long SECOND = 1_000 * Stretch.MILLI;
+    private static final long SURVEY_FAULT_NANOS = 12 * SECOND;
+
+    /// A shorter outage was no election.
+    private static final long SHORTEST_ELECTION_NANOS = SECOND / 5;
+
+    /// Most tries have this number of nodes. Three show nearly all that five do, and cost less.
+    private static final int MAIN_COUNT = 3;
+
+    private static final int NEW_TAILS_PERCENT = Integer.getInteger("Tails", 35);
+    private static final int FIRST_START_PERCENT = 10;
+
+    final EventCatalog events = new EventCatalog();
+    final Corpus corpus = new Corpus();
+    private final Space space;
+    private final Swarm swarm;
+    private final boolean crashesFirstStart;
+    private final List<Integer> surveyed;
+    private final List<Integer> working = new ArrayList<>();
+    private long electionNanos = SECOND;
+
+    Planner(Space space) {
+        this.space = space;
+        swarm = new Swarm(space);
+        crashesFirstStart = Tolerance.bearsCrashInFirstStart(space.system());
+        surveyed = space.nodeCounts();
+    }
+
+    int surveys() {
+        return surveyed.size();
+    }
+
+    List<Integer> nodeCounts() {
+        return List.copyOf(working);
+    }
+
+    long electionNanos() {
+        return electionNanos;
+    }
+
+    void learnSurvey(int index, Observation seen) {
+        if (index == 0 || seen.result() == ExitCode.VALID) {
+            working.add(surveyed.get(index));
+        }
+        if (index == 0
+                && seen.outageNanos()
+                        > (space.base().needs(Control.LEADER) ? 0 : SHORTEST_ELECTION_NANOS)) {
+            electionNanos = Math.max(SHORTEST_ELECTION_NANOS, seen.outageNanos());
+        }
+    }
+
+    Candidate draw(int index) {
+        Dice dice = Dice.of(space.base().seed(), index);
+        if (index < surveys()) {
+            return index == 0 ? withoutLeader(dice) : swarm.calm(surveyed.get(index), 2 * SECOND);
+        }
+        if (space.around() != null) {
+            Candidate finding =
+                    new Candidate(space.around(), space.around().spec().time().toNanos());
+            return index == surveys() ? finding : variant(finding, dice);
+        }
+        return dice.percent(NEW_TAILS_PERCENT)
+                ? newTail(dice).orElseGet(() -> fresh(dice))
+                : fresh(dice);
+    }
+
+    /// Takes the leader away for long; where none is known, each of three nodes in turn.
+    private Candidate withoutLeader(Dice dice) {
+        int nodes = surveyed.getFirst();
+        List<Fault> possible =
+                Stream.of(
+                                "pause leader",
+                                "partition leader",
+                                "kill leader",
+                                "pause one",
+                                "kill one")
+                        .map(Faults::named)
+                        .filter(space.faults(nodes)::contains)
+                        .toList();
+        if (nodes == 1
+                || possible.isEmpty()
+                || (space.base().services().areNamed() && !possible.getFirst().aimsAtTheLeader())) {
+            return swarm.calm(nodes, 2 * SECOND);
+        }
+        Fault fault = possible.getFirst();
+        List<NodeId> ids = space.base().services().nodes();
+        List<Strike> strikes = new ArrayList<>();
+        long at = SECOND;
+        for (int i = 0; i < (fault.aimsAtTheLeader() ? 1 : Math.min(3, nodes)); i++) {
+            Strike strike = new Strike(0, at, SURVEY_FAULT_NANOS, fault, dice.seed());
+            strikes.add(
+                    fault.aimsAtTheLeader()
+                            ? strike
+                            : strike.resolved(at, strike.aimedAt(ids.get(i), ids).orElseThrow()));
+            at = strike.endNanos() + SECOND;
+        }
+        Candidate calm = swarm.calm(nodes, at);
+        return calm.continued(0, strikes, calm.endNanos());
+    }
+
+    private Candidate fresh(Dice dice) {
+        int usual = working.contains(MAIN_COUNT) ? MAIN_COUNT : working.getFirst();
+        Candidate load =
+                swarm.drawn(dice.percent(65) ? usual : dice.oneOf(working), electionNanos, dice);
+        Stretch stretch = stretch(load, 0, load.endNanos(), dice);
+        List<Strike> strikes = Way.drawSome(stretch);
+        if (crashesFirstStart && dice.percent(FIRST_START_PERCENT)) {
+            strikes.addAll(AtEvents.inFirstStart(stretch));
+        }
+        return load.continued(0, strikes, load.endNanos());
+    }
+
+    /// Cuts a kept plan where it shows something rare. If that is an event, a fault may fall on it.
+    private Optional<Candidate> newTail(Dice dice) {
+        boolean hitsEvent = dice.percent(40);
+        return corpus.rare(name -> !hitsEvent || name.startsWith(Behaviours.EVENT), dice)
+                .map(entry -> {
+                    long cut =
+                            Math.max(
+                                    1,
+                                    entry.atNanos()
+                                            + (hitsEvent
+                                                    ? -Stretch.MILLI
+                                                    : dice.logBetween(1_000, electionNanos)));
+                    long end =
+                            space.either(
+                                    Space.Part.TIME,
+                                    entry.plan().endNanos(),
+                                    Math.min(
+                                            entry.plan().longestNanos(),
+                                            cut
+                                                    + dice.logBetween(
+                                                            3 * electionNanos,
+                                                            12 * electionNanos)));
+                    Stretch stretch = stretch(entry.plan(), cut, end, dice);
+                    List<Strike> tail = new ArrayList<>();
+                    if (hitsEvent) {
+                        tail.addAll(
+                                AtEvents.rule(
+                                        stretch,
+                                        entry.behaviour().substring(Behaviours.EVENT.length()),
+                                        dice.logBetween(1, 6)));
+                    }
+                    tail.addAll(Way.drawSome(stretch));
+                    return entry.plan()
+                            .continued(Math.min(cut, entry.plan().endNanos()), tail, end);
+                });
+    }
+
+    /// The same plan with other randomness from the start or from some time on, or with another tail.
+    private Candidate variant(Candidate finding, Dice dice) {
+        Scenario plan = finding.whole();
+        long end = finding.endNanos();
+        long cut = dice.between(0, end);
+        if (dice.percent(30) || plan.timing() == null) {
+            return new Candidate(plan.withSeed(dice.seed()), end);
+        }
+        return dice.percent(70)
+                ? new Candidate(
+                        plan.withTiming(
+                                plan.timing()
+                                        .branched(
+                                                cut + dice.between(0, 2 * electionNanos),
+                                                dice.seed())),
+                        end)
+                : finding.continued(cut, Way.drawSome(stretch(finding, cut, end, dice)), end);
+    }
+
+    private Stretch stretch(Candidate plan, long fromNanos, long toNanos, Dice dice) {
+        RunSpec spec = plan.whole().spec();
+        return new Stretch(
+                spec.with(space.faults(spec.nodes())),
+                fromNanos,
+                toNanos,
+                electionNanos,
+                space.pace(),
+                events,
+                dice);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.ordeal.workloads.explore;
+
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.RunSpec;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// A part of a try's load, for which strikes are drawn.
+///
+/// @param spec of the try, with the faults that may strike
+/// @param electionNanos how long this system takes to replace a leader: the unit of all durations
+/// @param pace the user's; null: there is none
+record Stretch(
+        RunSpec spec,
+        long fromNanos,
+        long toNanos,
+        long electionNanos,
+        @Nullable FaultPace pace,
+        EventCatalog events,
+        Dice dice) {
+    static final long MILLI = 1_000_000;
+
+    long lengthNanos() {
+        return toNanos - fromNanos;
+    }
+
+    List<Fault> faults(Predicate<Fault> wanted) {
+        return spec.faults().stream().filter(wanted).toList();
+    }
+
+    /// From a millisecond to several elections. At least half of all are [#noticeable].
+    long anyDuration() {
+        return dice.percent(50) ? noticeable() : dice.logBetween(MILLI, 4 * electionNanos);
+    }
+
+    /// A duration after which other nodes may act.
+    long noticeable() {
+        return dice.logBetween(electionNanos / 2, 4 * electionNanos);
+    }
+
+    long anyTime() {
+        return dice.between(fromNanos, toNanos);
+    }
+
+    Strike strike(long atNanos, long durationNanos, Fault fault) {
+        long lasting =
+                pace == null || pace.chosen() == null
+                        ? durationNanos
+                        : pace.chosen().lasting().toNanos();
+        return new Strike(0, atNanos, lasting, fault, dice.seed());
+    }
+}
