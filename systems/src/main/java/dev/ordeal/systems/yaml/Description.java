@@ -78,12 +78,19 @@ final class Description {
 
     final Claims claims;
     final LogRules logRules;
+    final Promises promises;
+    final List<ServiceReader.Chore> chores;
     final List<CheckProgram> checks;
     final @Nullable DescribedImage image;
 
     /// @throws InvalidSystemException with all problems of the file
     static Description read(Path file) {
-        return Section.read(file, all -> new Description(all, file, null));
+        return Section.read(file, all -> new Description(all, file, null, Map.of()));
+    }
+
+    Description withSettings(Map<String, String> chosen) {
+        Description other = Section.read(file, keys -> new Description(keys, file, null, chosen));
+        return composed == null ? other : other.fromImages();
     }
 
     /// The same file, which has `compose`, as virtual time reads it.
@@ -94,11 +101,13 @@ final class Description {
                         new Description(
                                 keys,
                                 file,
-                                ComposeSection.read(keys.section("compose").orElseThrow(), here)));
+                                ComposeSection.read(keys.section("compose").orElseThrow(), here),
+                                commands.settings.values()));
     }
 
     /// @param compose null unless its services are to run from their images
-    private Description(Section all, Path file, @Nullable ComposeSection compose) {
+    private Description(
+            Section all, Path file, @Nullable ComposeSection compose, Map<String, String> chosen) {
         this.file = file;
         this.all = all;
         oneOf("attach", "compose");
@@ -112,7 +121,7 @@ final class Description {
                             + name
                             + "\"");
         }
-        commands = new UserCommands(here);
+        commands = new UserCommands(here, Settings.read(all, chosen));
         composed = compose == null ? null : new ComposedServices(compose);
         if (composed != null) {
             ServiceReader reader = new ServiceReader(all, "", commands);
@@ -121,6 +130,7 @@ final class Description {
             links = LinkRouting.NONE;
             leaders = reader.leaders().orElse(null);
             led = composed.called();
+            chores = reader.chores();
         } else if (all.section("services").isPresent()) {
             NamedServices named = new NamedServices(all, commands);
             attached = null;
@@ -128,6 +138,7 @@ final class Description {
             links = LinkRouting.NONE;
             leaders = named.leaders;
             led = List.of(named.led);
+            chores = named.chores;
         } else {
             ServiceReader reader = new ServiceReader(all, "", commands);
             attached = foreignNodes(reader.ports).orElse(null);
@@ -140,6 +151,7 @@ final class Description {
                                     "", count, reader.ports, launch, reader.ready(), List.of()));
             leaders = reader.leaders().orElse(null);
             led = List.of("");
+            chores = reader.chores();
         }
         nodes = services.stream().mapToInt(ServiceDescription::count).sum();
         clientOf = all.optionalText("client_of").orElse("");
@@ -175,6 +187,7 @@ final class Description {
                         .map(section -> DescribedImage.read(section, here))
                         .orElse(null);
         inherit = inherit();
+        promises = Promises.read(all, services);
         all.nothingElse();
     }
 

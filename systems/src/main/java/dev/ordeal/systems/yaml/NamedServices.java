@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 final class NamedServices {
     /// The keys of a file without `services` that now belong to each of them.
     private static final List<String> OF_EACH =
-            List.of("start", "ports", "files", "ready", "leader");
+            List.of("start", "ports", "files", "ready", "leader", "chores");
 
     private final Section file;
     private final UserCommands commands;
     private final Map<String, Section> sections = new LinkedHashMap<>();
     final List<ServiceDescription> all = new ArrayList<>();
+    final List<ServiceReader.Chore> chores = new ArrayList<>();
 
     /// Null: no service has `leader`.
     @Nullable Leaders leaders;
@@ -84,6 +85,7 @@ final class NamedServices {
                     leaders = found;
                     led = name;
                 });
+        chores.addAll(reader.chores());
         service.nothingElse();
         whyNotNamed(name, services.keys()).ifPresent(why -> services.problem(name, why));
     }

@@ -60,6 +60,12 @@ public final class Section {
             client: [python3, client.py]
             claims: {register: linearizable}
             log: {failures: ["checksum mismatch"]}
+            settings: {SNAPSHOT_ENTRIES: [10000, 100, 5]}
+            settings.NAME: [10000, 100, 5]
+            chores: {compact: [sh, compact.sh, "{listen:client}"]}
+            tolerates: {power: false, clock: true}
+            invariants: {one-leader: {one_value: 'leads in term (\\d+)'}}
+            invariants.NAME: {one_value: 'leads in term (\\d+)'}
             checks: {stock: [python3, stock.py]}
             checks.stock: [python3, stock.py]
             leader: "http://{ip}:{client}/leader"
@@ -139,6 +145,7 @@ public final class Section {
                         .replaceFirst("^operations\\..+", "operations.order")
                         .replaceFirst("^services\\..+", "services.api")
                         .replaceFirst("^checks\\.[^.]+", "checks.stock")
+                        .replaceFirst("^(settings|invariants)\\..+", "$1.NAME")
                         .replaceFirst("^known\\.[^.]+", "known.ID")
                         .replaceFirst("^campaigns\\.[^.]+\\.", "campaigns.NAME.");
         return EXAMPLES.lines()

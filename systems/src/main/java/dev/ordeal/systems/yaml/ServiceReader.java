@@ -96,6 +96,27 @@ final class ServiceReader {
         return leader.map(question -> new Leaders(question, members));
     }
 
+    /// A chore is asked for as a question is.
+    record Chore(String name, String service, Question request) {}
+
+    List<Chore> chores() {
+        return List.copyOf(
+                service.map(
+                                "chores",
+                                (map, chore) -> {
+                                    if (!chore.matches("[A-Za-z0-9_-]+")) {
+                                        map.problem(
+                                                chore,
+                                                "a chore is named with one word, not \""
+                                                        + chore
+                                                        + "\"");
+                                    }
+                                    return new Chore(
+                                            chore, name, question(map, chore).orElseThrow());
+                                })
+                        .values());
+    }
+
     /// Each is named by its number.
     private List<Port> unnamedPorts() {
         return service.numbers("ports", 1, 65_535).stream()
@@ -206,7 +227,13 @@ final class ServiceReader {
     }
 
     private Template template(Section section, String key, String text, boolean forLeader) {
-        return Template.read(section, key, text, here, portNames, forLeader);
+        return Template.read(
+                section,
+                key,
+                commands.settings.fill(section, key, text),
+                here,
+                portNames,
+                forLeader);
     }
 
     /// Replaces a word that names a file beside `ordeal.yaml` by its path, because nodes run in their own folders.

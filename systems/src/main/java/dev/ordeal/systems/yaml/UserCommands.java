@@ -15,9 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// Runs the commands of a description, in its directory: on the machines of the cluster, or on this one until there is a cluster.
 final class UserCommands {
     final Path here;
+    final Settings settings;
     private volatile @Nullable Shells shells;
 
-    UserCommands(Path here) {
+    UserCommands(Path here, Settings settings) {
+        this.settings = settings;
         this.here = here;
     }
 

@@ -8,7 +8,9 @@ import dev.ordeal.nemesis.jvm.Variables;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Download;
+import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -32,12 +34,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A system that a [file][Description] describes, with a [client program][ClientProgram].
-class YamlSystem extends DescribedSystem implements RunsCommands, ContainerImage, AutoCloseable {
+class YamlSystem extends DescribedSystem
+        implements RunsCommands, ContainerImage, Explorable, AutoCloseable {
     private final Description description;
     private final Services usual;
     private @Nullable ClientProgram program;
@@ -90,7 +94,7 @@ class YamlSystem extends DescribedSystem implements RunsCommands, ContainerImage
                 usual.nodes().stream()
                         .filter(other -> service.after().contains(usual.of(other).name()))
                         .collect(Collectors.toSet());
-        return service.launch().apply(node).after(awaited);
+        return description.commands.settings.addTo(service.launch().apply(node).after(awaited));
     }
 
     private Stream<LaunchTemplate> templates() {
@@ -178,6 +182,45 @@ class YamlSystem extends DescribedSystem implements RunsCommands, ContainerImage
     @Override
     public Optional<Path> userDirectory() {
         return Optional.of(description.here);
+    }
+
+    @Override
+    public SortedMap<String, List<String>> settings() {
+        return description.commands.settings.choices();
+    }
+
+    @Override
+    public TestedSystem withSettings(Map<String, String> values) {
+        return YamlSource.of(description.withSettings(values));
+    }
+
+    @Override
+    public List<String> chores() {
+        return description.chores.stream().map(ServiceReader.Chore::name).distinct().toList();
+    }
+
+    @Override
+    public void doChore(String name, Placement node, Duration timeout) throws IOException {
+        List<String> owners = List.of("", service(node.id()).name());
+        ServiceReader.Chore chore =
+                description.chores.stream()
+                        .filter(known ->
+                                known.name().equals(name) && owners.contains(known.service()))
+                        .findFirst()
+                        .orElseThrow(() -> new IOException(node.id() + " has no chore " + name));
+        if (chore.request().ask(node, timeout).isEmpty()) {
+            throw new IOException(node.id() + " refused the chore " + name);
+        }
+    }
+
+    @Override
+    public Map<String, Boolean> tolerates() {
+        return description.promises.tolerates();
+    }
+
+    @Override
+    public List<LogInvariant> invariants() {
+        return description.promises.invariants();
     }
 
     @Override

@@ -4,20 +4,25 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Claims;
+import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.SelfContained;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.embedded.JavaSystem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// ZooKeeper, from Maven Central.
-public final class ZooKeeper extends JavaSystem implements Leadership, SelfContained {
+public final class ZooKeeper extends JavaSystem implements Leadership, SelfContained, Explorable {
     static final String SYNC_READS = "sync-reads";
     static final String LOCAL_READS = "local-reads";
     private static final String NEEDS_SNAPSHOT = "needs-snapshot";
@@ -31,8 +36,11 @@ public final class ZooKeeper extends JavaSystem implements Leadership, SelfConta
     /// The last transaction: the leader's epoch, then a number.
     private static final Pattern TRANSACTION = Pattern.compile("Zxid: 0x([0-9a-f]+)");
 
+    /// Further lines of `zoo.cfg`.
+    private SortedMap<String, String> drawn = new TreeMap<>();
+
     public ZooKeeper() {
-        super("zookeeper", List.of("3.9.4", "3.10.0", "3.9.3", "3.9.2"));
+        super("zookeeper", List.of("3.9.4", "3.10.0", "3.9.3", "3.9.2", "3.9.1", "3.6.3", "3.6.2"));
         ports = List.of(new Port(CLIENT, 2181), new Port(PEER, 2888), new Port(ELECTION, 3888));
         mode(SYNC_READS, "a read follows a sync, which asks no quorum");
         mode(
@@ -64,6 +72,9 @@ public final class ZooKeeper extends JavaSystem implements Leadership, SelfConta
         if (!mode.equals(NEEDS_SNAPSHOT)) {
             settings += "snapshot.trust.empty=true\n";
         }
+        for (Map.Entry<String, String> setting : drawn.entrySet()) {
+            settings += setting.getKey() + "=" + setting.getValue() + "\n";
+        }
         for (NodeId member : node.members()) {
             Address peer = node.address(member, PEER);
             int election = node.address(member, ELECTION).port();
@@ -73,6 +84,19 @@ public final class ZooKeeper extends JavaSystem implements Leadership, SelfConta
         return java(node, List.of(main, node.directory().resolve("zoo.cfg").toString()))
                 .file("zoo.cfg", settings)
                 .file("data/myid", Integer.toString(number(node, node.id())));
+    }
+
+    /// The transactions to a snapshot.
+    @Override
+    public SortedMap<String, List<String>> settings() {
+        return new TreeMap<>(Map.of("snapCount", List.of("100000", "100", "20")));
+    }
+
+    @Override
+    public TestedSystem withSettings(Map<String, String> values) {
+        ZooKeeper other = (ZooKeeper) as(version, mode);
+        other.drawn = new TreeMap<>(values);
+        return other;
     }
 
     private static int number(Placement place, NodeId node) {

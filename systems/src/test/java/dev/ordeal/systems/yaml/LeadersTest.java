@@ -34,7 +34,8 @@ final class LeadersTest {
     @TempDir private Path folder;
 
     private Leaders leaders() {
-        return new Leaders(new Question(false, List.of(), new UserCommands(folder)), null);
+        return new Leaders(
+                new Question(false, List.of(), new UserCommands(folder, Settings.NONE)), null);
     }
 
     /// n2 answers; its addresses are 10.0.0.2:8002 and 10.0.0.2:7002.

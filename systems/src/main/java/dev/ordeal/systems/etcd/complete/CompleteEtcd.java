@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.ContainerImage;
+import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
@@ -19,11 +21,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// etcd with its weak modes, its leader, an image for containers, and all kinds of data.
-public final class CompleteEtcd extends Etcd implements Leadership, ContainerImage, SelfContained {
+public final class CompleteEtcd extends Etcd
+        implements Leadership, ContainerImage, SelfContained, Explorable {
     /// The mode in which a node answers reads from its own state. etcd documents that they may be stale.
     private static final String SERIALIZABLE_READS = "serializable-reads";
 
@@ -31,12 +37,14 @@ public final class CompleteEtcd extends Etcd implements Leadership, ContainerIma
     private static final String UNFENCED_LOCKS = "unfenced-locks";
 
     private final String mode;
+    private final Map<String, String> settings;
 
     public CompleteEtcd() {
-        this("");
+        this("", Map.of());
     }
 
-    private CompleteEtcd(String mode) {
+    private CompleteEtcd(String mode, Map<String, String> settings) {
+        this.settings = settings;
         this.mode = mode;
     }
 
@@ -51,7 +59,56 @@ public final class CompleteEtcd extends Etcd implements Leadership, ContainerIma
 
     @Override
     public TestedSystem inMode(String mode) {
-        return new CompleteEtcd(mode);
+        return new CompleteEtcd(mode, settings);
+    }
+
+    /// As environment variables, which a version that does not know them ignores.
+    @Override
+    public SortedMap<String, List<String>> settings() {
+        return new TreeMap<>(
+                Map.of(
+                        "ETCD_SNAPSHOT_COUNT",
+                        List.of("100000", "100", "20", "5"),
+                        "ETCD_PRE_VOTE",
+                        List.of("false", "true"),
+                        "ETCD_EXPERIMENTAL_COMPACTION_BATCH_LIMIT",
+                        List.of("1000", "1")));
+    }
+
+    @Override
+    public TestedSystem withSettings(Map<String, String> values) {
+        return new CompleteEtcd(mode, new TreeMap<>(values));
+    }
+
+    @Override
+    public Launch launch(Placement node) {
+        Launch launch = super.launch(node);
+        for (Map.Entry<String, String> setting : settings.entrySet()) {
+            launch = launch.env(setting.getKey(), setting.getValue());
+        }
+        return launch;
+    }
+
+    @Override
+    public List<String> chores() {
+        return EtcdChores.NAMES;
+    }
+
+    @Override
+    public void doChore(String chore, Placement node, Duration timeout) throws IOException {
+        new EtcdChores(new JsonApi(node.address(CLIENT), "/v3/", "/v3beta/"), timeout)
+                .carryOut(chore);
+    }
+
+    @Override
+    public Map<String, String> milestones() {
+        return Map.of(
+                "a snapshot was taken",
+                "saved snapshot",
+                "a snapshot was installed",
+                "restored snapshot",
+                "a follower dropped entries",
+                "found conflict at index");
     }
 
     @Override

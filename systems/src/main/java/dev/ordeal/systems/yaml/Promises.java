@@ -1,0 +1,81 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.LogInvariant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The keys `tolerates` and `invariants`: which faults a system bears, and what its logs never show.
+record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
+    static Promises read(Section file, List<ServiceDescription> services) {
+        Map<String, Boolean> tolerates =
+                file.map("tolerates", (map, fault) -> tolerance(map, fault, services));
+        return new Promises(
+                tolerates,
+                file.map("invariants", Promises::invariant).values().stream()
+                        .flatMap(Optional::stream)
+                        .toList());
+    }
+
+    private static boolean tolerance(Section map, String name, List<ServiceDescription> services) {
+        Set<String> kinds = new LinkedHashSet<>(List.of(Explorable.FIRST_START));
+        Set<String> narrower = new LinkedHashSet<>();
+        Stream.concat(Faults.all().stream(), Faults.ofSearch().stream())
+                .forEach(fault -> {
+                    kinds.add(fault.kind());
+                    narrower.add(fault.kind() + ":" + fault.variant());
+                    services.forEach(service -> narrower.add(fault.kind() + ":" + service.name()));
+                });
+        if (!kinds.contains(name) && !narrower.contains(name)) {
+            map.problem(
+                    name,
+                    "tolerates: there is no fault \"%s\"; choose from %s, or add a variant or a service, as in \"disk:full\""
+                            .formatted(name, String.join(", ", kinds)));
+        }
+        String word = map.text(name).toLowerCase(Locale.ROOT);
+        if (!List.of("true", "yes", "false", "no").contains(word)) {
+            map.problem(name, "tolerates.%s is true or false, not \"%s\"".formatted(name, word));
+        }
+        return word.equals("true") || word.equals("yes");
+    }
+
+    private static Optional<LogInvariant> invariant(Section map, String name) {
+        Section keys = map.section(name).orElseThrow();
+        Optional<String> oneValue = keys.optionalText("one_value");
+        Optional<String> neverFalls = keys.optionalText("never_falls");
+        keys.nothingElse();
+        if (oneValue.isPresent() == neverFalls.isPresent()) {
+            map.problem(
+                    name,
+                    "an invariant has either one_value or never_falls: write  {one_value: 'leads in term (\\d+)'}");
+            return Optional.empty();
+        }
+        try {
+            // Other keys have their regular expressions between slashes.
+            String pattern =
+                    oneValue.orElseGet(neverFalls::orElseThrow).replaceFirst("^/(.+)/$", "$1");
+            return Optional.of(
+                    new LogInvariant(
+                            name,
+                            oneValue.isPresent()
+                                    ? LogInvariant.Rule.ONE_VALUE
+                                    : LogInvariant.Rule.NEVER_FALLS,
+                            Pattern.compile(pattern)));
+        } catch (IllegalArgumentException e) {
+            map.problem(
+                    name,
+                    "invariants."
+                            + name
+                            + ": "
+                            + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+            return Optional.empty();
+        }
+    }
+}
