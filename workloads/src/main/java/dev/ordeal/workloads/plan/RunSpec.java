@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -138,7 +137,7 @@ public record RunSpec(
                 timeout.toMillis() >= 10 && timeout.compareTo(Duration.ofMinutes(1)) <= 0,
                 "--timeout must be 10ms to 1m");
         if (workload instanceof DescribedWorkload described) {
-            workload = described.of(known(system).orElseThrow(), keys);
+            workload = described.of(KnownSystems.named(system).orElseThrow(), keys);
             rate =
                     Math.min(
                             rate,
@@ -206,7 +205,7 @@ public record RunSpec(
         require(
                 !simulable || cluster != ClusterKind.ATTACH,
                 system + " is started by Ordeal: use --cluster process, netns, docker or sim");
-        Optional<TestedSystem> found = known(system);
+        Optional<TestedSystem> found = KnownSystems.named(system);
         if (found.isEmpty() && simulable && cluster == ClusterKind.SIM) {
             return;
         }
@@ -234,15 +233,6 @@ public record RunSpec(
         require(simulable || fsync, "--fsync off is for " + DEFAULT_SYSTEM + " only");
     }
 
-    /// Those that can be simulated: a swarm creates thousands of specifications.
-    private static final Map<String, Optional<TestedSystem>> KNOWN = new ConcurrentHashMap<>();
-
-    private static Optional<TestedSystem> known(String system) {
-        return SimulatedSystems.named(system).isPresent()
-                ? KNOWN.computeIfAbsent(system, Systems::named)
-                : Systems.named(system);
-    }
-
     private static void requireUpTo(int most, String option, int number) {
         require(
                 number >= 1 && number <= most,
@@ -258,7 +248,7 @@ public record RunSpec(
     /// The names of the checks of the run: those of the workload, without checks that need streams that the nodes do not write.
     /// In simulation there is also the check of invariants, and clients of some systems can repeat their requests.
     public List<String> checks() {
-        Optional<TestedSystem> found = known(system);
+        Optional<TestedSystem> found = KnownSystems.named(system);
         TestedSystem known = found.orElse(null);
         Optional<String> level = found.flatMap(it -> it.claims().of(workload.name()));
         List<String> checks =
@@ -288,7 +278,7 @@ public record RunSpec(
     }
 
     private static Services services(String system, ClusterKind cluster, int nodes) {
-        return known(system)
+        return KnownSystems.named(system)
                 .map(cluster::running)
                 .map(it -> it.services(nodes))
                 .orElseGet(() -> Services.numbered(nodes, List.of()));
@@ -296,7 +286,7 @@ public record RunSpec(
 
     /// The checks that are programs of the user.
     public List<CheckProgram> checkPrograms() {
-        return known(system).map(TestedSystem::checkPrograms).orElse(List.of());
+        return KnownSystems.named(system).map(TestedSystem::checkPrograms).orElse(List.of());
     }
 
     /// Whether one of its faults needs this control.
@@ -308,12 +298,14 @@ public record RunSpec(
     public boolean nodesRecordElections() {
         return cluster == ClusterKind.SIM
                 || system.equals(DEFAULT_SYSTEM)
-                || Systems.named(system).orElse(null) instanceof NodeEvidence;
+                || KnownSystems.named(system).orElse(null) instanceof NodeEvidence;
     }
 
     /// The names of the workload's operations that the system does not support.
     Set<String> lacking() {
-        return known(system).<Set<String>>map(it -> it.claims().lacking()).orElse(Set.of());
+        return KnownSystems.named(system)
+                .<Set<String>>map(it -> it.claims().lacking())
+                .orElse(Set.of());
     }
 
     /// The name of the system with version and mode. For a system with an `ordeal.yaml` it is the name in that file, not the name
@@ -321,7 +313,7 @@ public record RunSpec(
     public String systemName() {
         // A file may be in a folder with the name of its system.
         String asked = system.split("[" + Systems.VERSION + Systems.MODE + "]", 2)[0];
-        return Systems.named(system)
+        return KnownSystems.named(system)
                 .map(TestedSystem::name)
                 .filter(name -> !name.equals(asked))
                 .orElse(system);
