@@ -75,7 +75,7 @@ start() {
   # A run in virtual time happens in another JVM. This one only plans it and judges a short history, which the second compiler never repays.
   case "$* |$asked" in
     *'|'*-XX:*) ;;
-    'run '*--cluster[\ =]virtual\ * | 'run '*--cluster[\ =]*jvm\ *) tuning='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
+    'explore '* | 'run '*--cluster[\ =]virtual\ * | 'run '*--cluster[\ =]*jvm\ *) tuning='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
   esac
   # Huge pages, where Linux gives them to whoever asks.
   { read -r pages < /sys/kernel/mm/transparent_hugepage/enabled; } 2> /dev/null || pages='[never]'

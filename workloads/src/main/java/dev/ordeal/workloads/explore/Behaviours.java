@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -73,6 +74,16 @@ final class Behaviours {
                     }
                 });
         return seen.firstNanos;
+    }
+
+    /// The kind of the event with which a behaviour shows; empty if it has none.
+    static Optional<String> lastEvent(String name) {
+        if (name.startsWith(PAIR)) {
+            return Optional.of(name.substring(name.lastIndexOf(" > ") + 3));
+        }
+        return name.startsWith(EVENT)
+                ? Optional.of(name.substring(EVENT.length()))
+                : Optional.empty();
     }
 
     /// The kind of a fault, or the whole name of a chore.

@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 /// The plans that were the first to show something, and how many tries have shown that since. What stays rare is drawn most.
 final class Corpus {
     private static final int MOST_PLANS = 300;
-    private static final int TOURNAMENT = 5;
 
     /// @param atNanos the time of the load at which the plan shows the behaviour
     record Entry(int number, String behaviour, long atNanos, Candidate plan) {}
@@ -36,13 +35,14 @@ final class Corpus {
         plans.add(news);
     }
 
-    Optional<Entry> rare(Predicate<String> wanted, Dice dice) {
+    /// The rarest of so many that are drawn.
+    Optional<Entry> rarest(int drawn, Predicate<String> wanted, Dice dice) {
         List<Entry> entries =
                 plans.stream()
                         .flatMap(List::stream)
                         .filter(entry -> wanted.test(entry.behaviour))
                         .toList();
-        return IntStream.range(0, entries.isEmpty() ? 0 : TOURNAMENT)
+        return IntStream.range(0, entries.isEmpty() ? 0 : drawn)
                 .mapToObj(round -> dice.oneOf(entries))
                 .min(Comparator.comparingInt(this::tries));
     }

@@ -2,8 +2,10 @@ package dev.ordeal.workloads.explore;
 
 import dev.ordeal.virtual.world.Event;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The kinds of events that earlier tries have shown. A group is drawn first, so that hundreds of lines of a log do not crowd out five files.
 final class EventCatalog {
@@ -67,6 +69,20 @@ final class EventCatalog {
 
     private static Optional<String> from(List<List<String>> groups, Dice dice) {
         List<List<String>> known = groups.stream().filter(group -> !group.isEmpty()).toList();
-        return known.isEmpty() ? Optional.empty() : Optional.of(dice.oneOf(dice.oneOf(known)));
+        if (known.isEmpty()) {
+            return Optional.empty();
+        }
+        List<List<String>> sorts =
+                List.copyOf(
+                        dice.oneOf(known).stream()
+                                .collect(
+                                        Collectors.groupingBy(
+                                                kind -> kind.split(" <", 2)[0],
+                                                LinkedHashMap::new,
+                                                Collectors.toList()))
+                                .values());
+        // Of messages that differ in size alone, the first ones seen are the usual ones.
+        List<String> sizes = dice.oneOf(sorts);
+        return Optional.of(sizes.get((int) dice.logBetween(1, sizes.size()) - 1));
     }
 }

@@ -36,8 +36,8 @@ record Inquest(Tries tries, Exploration.Listener listener, BooleanSupplier isInt
     record Result(Scenario plan, RunDirectory run, JudgedRun judged) {}
 
     /// Carries out all of that.
-///
-/// @param nodeCounts those with which the system is known to run
+    ///
+    /// @param nodeCounts those with which the system is known to run
     /// @param triesBefore what was hard to find is worth more runs
     /// @return empty if the violation does not repeat
     Optional<Result> hold(Scenario found, List<Integer> nodeCounts, int triesBefore)

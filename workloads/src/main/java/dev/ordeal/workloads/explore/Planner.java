@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
@@ -130,39 +131,41 @@ final class Planner {
 
     /// Cuts a kept plan where it shows something rare. If that is an event, a fault may fall on it.
     private Optional<Candidate> newTail(Dice dice) {
-        boolean hitsEvent = dice.percent(40);
-        return corpus.rare(name -> !hitsEvent || name.startsWith(Behaviours.EVENT), dice)
-                .map(entry -> {
-                    long cut =
-                            Math.max(
-                                    1,
-                                    entry.atNanos()
-                                            + (hitsEvent
-                                                    ? -Stretch.MILLI
-                                                    : dice.logBetween(1_000, electionNanos)));
-                    long end =
-                            space.either(
-                                    Space.Part.TIME,
-                                    entry.plan().endNanos(),
-                                    Math.min(
-                                            entry.plan().longestNanos(),
-                                            cut
-                                                    + dice.logBetween(
-                                                            3 * electionNanos,
-                                                            12 * electionNanos)));
-                    Stretch stretch = stretch(entry.plan(), cut, end, dice);
-                    List<Strike> tail = new ArrayList<>();
-                    if (hitsEvent) {
-                        tail.addAll(
-                                AtEvents.rule(
-                                        stretch,
-                                        entry.behaviour().substring(Behaviours.EVENT.length()),
-                                        dice.logBetween(1, 6)));
-                    }
-                    tail.addAll(Way.drawSome(stretch));
-                    return entry.plan()
-                            .continued(Math.min(cut, entry.plan().endNanos()), tail, end);
-                });
+        Optional<String> event = dice.percent(50) ? events.any(dice) : Optional.empty();
+        boolean hitsEvent = event.isPresent();
+        Optional<Corpus.Entry> kept =
+                hitsEvent
+                        ? corpus.rarest(1, name -> Behaviours.lastEvent(name).equals(event), dice)
+                        : corpus.rarest(
+                                5,
+                                name ->
+                                        Behaviours.lastEvent(name)
+                                                .filter(Event::isMessage)
+                                                .isEmpty(),
+                                dice);
+        return kept.map(entry -> {
+            long cut =
+                    Math.max(
+                            1,
+                            entry.atNanos()
+                                    + (hitsEvent
+                                            ? -Stretch.MILLI
+                                            : dice.logBetween(1_000, electionNanos)));
+            long end =
+                    space.either(
+                            Space.Part.TIME,
+                            entry.plan().endNanos(),
+                            Math.min(
+                                    entry.plan().longestNanos(),
+                                    cut + dice.logBetween(3 * electionNanos, 12 * electionNanos)));
+            Stretch stretch = stretch(entry.plan(), cut, end, dice);
+            List<Strike> tail = new ArrayList<>();
+            if (hitsEvent) {
+                tail.addAll(AtEvents.rule(stretch, event.orElseThrow(), dice.logBetween(1, 6)));
+            }
+            tail.addAll(Way.drawSome(stretch));
+            return entry.plan().continued(Math.min(cut, entry.plan().endNanos()), tail, end);
+        });
     }
 
     /// The same plan with other randomness from the start or from some time on, or with another tail.

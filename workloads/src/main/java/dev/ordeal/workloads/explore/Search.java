@@ -88,7 +88,8 @@ final class Search {
     private void teachPlanner(int index, Lesson lesson, List<Corpus.Entry> entries) {
         if (index < planner.surveys()) {
             planner.learnSurvey(index, lesson.observation());
-        } else if (!entries.isEmpty()) {
+        }
+        if (!entries.isEmpty()) {
             planner.corpus.keep(entries);
         }
         lesson.knownNumbers().forEach(planner.corpus::count);
