@@ -282,7 +282,13 @@ final class Operations {
                 line.isOnlyNotOk()
                         && vocabulary.replies().get(request.f) == Reply.VALUE
                         && fieldNames.first(fields, VALUE + "|" + OUTPUT) != null;
+        boolean found =
+                request.f.equals("cas")
+                        && !versioned
+                        && line.unmet()
+                        && fieldNames.first(fields, OUTPUT) != null;
         return valueAndOk
+                || found
                 || line.hasStatusZero()
                 || fields.keySet().stream().anyMatch(field -> isNamed(request, field));
     }

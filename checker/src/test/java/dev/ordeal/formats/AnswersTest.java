@@ -221,6 +221,25 @@ final class AnswersTest {
         assertThat(read(lines, "linearizable set").outcome(0)).isEqualTo(Outcome.FAILED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"412, violated", "409, undecided", "400, valid"})
+    void theStatusOfAFailedCasIsRead(int status, String verdict) throws IOException {
+        String lines =
+                """
+                {"process":0,"type":"invoke","f":"cas","value":[null,1]}
+                {"process":0,"type":"fail","f":"cas","value":[null,1],"status":%s}
+                {"process":0,"type":"invoke","f":"get"}
+                {"process":0,"type":"ok","f":"get","value":null}
+                """
+                        .formatted(status);
+
+        assertThat(
+                        Recorded.judge(read(lines, "linearizable kv"), "linearizable kv")
+                                .verdict()
+                                .label())
+                .isEqualTo(verdict);
+    }
+
     @Test
     void aCommentEndsWithCr() throws IOException {
         String edn =

@@ -11,12 +11,13 @@ public record SideField(String path, @Nullable Object value) {
             "epoch|term|generation|c?zxid|ticket|fenc.*|" + Fields.REVISION;
     private static final String BEFORE =
             "(prev(ious)?|old|before|actual|existing|witness)(val(ue)?)?";
+    private static final String FOUND = BEFORE + "|current(val(ue)?)?";
     private static final String INCIDENTAL =
             "key|node|server|owner|client|holder|reason|message|msg|ttl|ts|.*time(stamp|out)?|.*[mn]s|expir.*|took|latency|attempts?|retries|(member|cluster|request|lease)id|raftterm";
 
     /// Whether a field of a line belongs to its answer. Lines have many others, so here only the usual names count.
     public boolean belongsToAnswer(boolean ofLock) {
-        return mayBeARefusal() || Fields.matches(path, ofLock ? TOKEN : BEFORE + "|current");
+        return mayBeARefusal() || Fields.matches(path, ofLock ? TOKEN : FOUND);
     }
 
     /// HTTP's 409 is an unmet condition or a race; `done: false` is a refusal or a timeout.
@@ -42,10 +43,13 @@ public record SideField(String path, @Nullable Object value) {
         if (path.isEmpty()
                 || value instanceof Boolean
                 || Fields.isStatus(name(), value)
-                || Fields.matches(name(), INCIDENTAL + "|\\d+|result|body|n|" + Fields.CHANGED)) {
+                || Fields.matches(name(), INCIDENTAL + "|\\d+|body|n|count|" + Fields.CHANGED)) {
             return;
         }
         boolean done = meaning == Status.DONE || meaning instanceof Meaning.Changed;
+        if (done && name().equals("result")) {
+            return;
+        }
         if (table.row == Row.LOCK
                 && done
                 && !path.startsWith("rows")
@@ -59,9 +63,13 @@ public record SideField(String path, @Nullable Object value) {
         boolean filler =
                 value == null
                         || UserRules.spelling(value).matches("0|blank")
-                        || request.isReplacement(value)
+                        || (request.isReplacement(value) && !Fields.matches(name(), FOUND))
                         || name().startsWith("expect");
-        if (meaning == Status.MISMATCH && !filler) {
+        boolean mayBeAValue =
+                value instanceof Number
+                        || request.isValue(value)
+                        || Fields.matches(name(), FOUND + "|" + Fields.VALUE);
+        if (meaning == Status.MISMATCH && mayBeAValue && !filler) {
             table.suggest(Weight.STRONG, field + "=actual");
         } else if (done && answer.has("ok|success|" + Fields.CODE)) {
             // These may say only that the request arrived. MongoDB's `ok: 1` always does.

@@ -58,10 +58,15 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
     private Meaning byRules(@Nullable Object answer) {
         Fields others =
                 Fields.of(answer instanceof Map<?, ?> map ? map : Map.of()).without(rules.fields);
-        if (others.status() != Status.DONE && !others.isOnlyNotOk()) {
+        Map<String, @Nullable Object> parts = UserRules.parts(answer);
+        boolean namesStatus =
+                parts.keySet().stream()
+                        .anyMatch(path ->
+                                Fields.matches(path, Fields.CODE)
+                                        && rules.outcome(path, parts.get(path)) == Status.MISMATCH);
+        if (others.status() != Status.DONE && !others.isOnlyNotOk() && !namesStatus) {
             return byTable(others.all());
         }
-        Map<String, @Nullable Object> parts = UserRules.parts(answer);
         boolean done = false;
         for (String path : rules.outcomes.keySet()) {
             Status named = parts.containsKey(path) ? rules.outcome(path, parts.get(path)) : null;

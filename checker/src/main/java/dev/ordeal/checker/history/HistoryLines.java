@@ -93,8 +93,8 @@ final class HistoryLines {
         timed = false;
     }
 
-    void add(Line line, String type) {
-        boolean invokes = type.equals("invoke");
+    void add(Line line, String recordedType) {
+        boolean invokes = recordedType.equals("invoke");
         String f = String.valueOf(names.get(line.f));
         if (!line.nemesis) {
             f = operations.of(f);
@@ -105,6 +105,7 @@ final class HistoryLines {
             builder.nemesis(NemesisCodec.read(time, f, details(line.details)));
             return;
         }
+        String type = isAnsweredByItsStatus(line, recordedType, f) ? "ok" : recordedType;
         if (!invokes) {
             readAnswer(line, type, f);
         }
@@ -138,6 +139,18 @@ final class HistoryLines {
         if (line.version >= 0 && !invokes) {
             builder.version(operation, line.version);
         }
+    }
+
+    /// Whether a `cas` failed with a status that may say what it found. The table of answers reads that.
+    private boolean isAnsweredByItsStatus(Line line, String type, String f) {
+        return line.status != Values.NONE
+                && type.equals("fail")
+                && !line.observed
+                && !how.tuples()
+                && how.vocabulary().denial(f) == Denial.MISMATCH
+                && how.vocabulary().replies().get(f) == Reply.SUCCESS
+                && values.get(line.status) instanceof Long code
+                && (code == 409 || code == 412);
     }
 
     /// Puts what a return has in other fields where [Answers] looks for it.
