@@ -82,10 +82,11 @@ final class SparkIT {
         assertThat(written("sim-register-1-4000-1-of-1.json")).isEqualTo(counts(same.carryOut()));
     }
 
-    @Test
+    /// Two clusters and Spark share the machine. Under the usual load, a busy one answers too little in time for a verdict.
+@Test
     void carriesOutRunsOnRealNodes() throws IOException {
         String runs =
-                "run register --nodes 3 --time 5s --seeds 1..2 --master local-cluster[2,1,1024] --results ";
+                "run ids --nodes 3 --time 10s --rate 20 --clients 30 --timeout 20s --seeds 1..2 --master local-cluster[2,1,1024] --results ";
         assertThat(Main.commandLine().execute((runs + results).split(" "))).isZero();
         try (Stream<Path> records = Files.list(results.resolve("runs"))) {
             assertThat(records).hasSize(2);
