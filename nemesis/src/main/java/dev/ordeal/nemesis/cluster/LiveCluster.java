@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A cluster of real nodes in real time, which a [NodeHost] runs. Changes happen one after the other on one thread; each question to a
@@ -68,6 +69,7 @@ public final class LiveCluster implements Cluster {
     private final Damage damage;
     private final FaultsInForce faults;
     private final NodeWatch watch;
+    private volatile Optional<String> setupFailure = Optional.empty();
 
     /// Called on the scheduler's thread.
     private Consumer<NodeFailed> onFailure = failure -> {};
@@ -203,6 +205,7 @@ public final class LiveCluster implements Cluster {
             NodeId node = serving.get(attempt % serving.size());
             try (Client client = spec.system().open(host.outside(node), PREPARING_PROCESS)) {
                 spec.system().prepare(client);
+                setupFailure = Optional.empty();
                 return null;
             } catch (InterruptedException | ClusterException e) {
                 throw e;
@@ -217,8 +220,23 @@ public final class LiveCluster implements Cluster {
                             e);
                 }
             }
-            Thread.sleep(50);
+            setupFailure = Optional.of("attempt " + (attempt + 2) + " of setup");
+            Thread.sleep(setupPause(attempt));
         }
+    }
+
+    /// A quick system is asked often. A heavy one may need minutes, and each attempt takes some of its processor.
+    private static Duration setupPause(int attempt) {
+        return Duration.ofMillis(Math.clamp(25L * (attempt - 40), 50, 2_000));
+    }
+
+    /// What the cluster waits for at the moment, in words for the user.
+    public Optional<String> waitsFor() {
+        String starting =
+                lives.awaited().stream().map(NodeId::name).collect(Collectors.joining(", "));
+        return starting.isEmpty()
+                ? spec.system().waitsFor().or(() -> setupFailure)
+                : Optional.of(starting + " to serve");
     }
 
     /// Starts one more node, or one that was there before, with its data. It must then be added to the members by the system's own means.

@@ -85,6 +85,10 @@ final class NodeLives {
         }
     }
 
+    List<NodeId> awaited() {
+        return starting.keySet().stream().sorted().toList();
+    }
+
     boolean isDown(NodeId node) {
         return driven.get(node) == Life.DEAD;
     }

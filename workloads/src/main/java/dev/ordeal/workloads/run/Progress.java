@@ -2,6 +2,7 @@ package dev.ordeal.workloads.run;
 
 import dev.ordeal.checker.history.NemesisEvent.ViolationSeen;
 import dev.ordeal.checker.history.RunPhase;
+import java.util.Locale;
 import java.util.Optional;
 
 /// The current state of a run, for the progress line.
@@ -16,4 +17,34 @@ public record Progress(
         long unknown,
         Optional<String> fault,
         Optional<String> leader,
-        Optional<ViolationSeen> violation) {}
+        Optional<ViolationSeen> violation) {
+    /// One line for the user.
+    ///
+    /// @param cause what the start waits for, if that is known
+    public String inWords(Optional<String> cause) {
+        boolean asked = ok + failed + unknown > 0;
+        String starting = asked ? "waiting for the first answers" : "starting the nodes";
+        String stage =
+                switch (phase) {
+                    case START -> cause.map("waiting for "::concat).orElse(starting);
+                    case LOAD ->
+                            leftNanos == 0
+                                    ? "until each fault had its turn"
+                                    : "%2s s left"
+                                            .formatted(Math.ceilDiv(leftNanos, 1_000_000_000L));
+                    case HEAL -> "healing";
+                    case FINAL -> "reading back";
+                    case END -> "done";
+                };
+        String counts = "  ok %s  failed %s  unknown %s".formatted(ok, failed, unknown);
+        return stage
+                + counts
+                + leader.map("  leader "::concat).orElse("")
+                + fault.map("  "::concat).orElse("")
+                + violation.map(Progress::when).orElse("");
+    }
+
+    private static String when(ViolationSeen violation) {
+        return String.format(Locale.ROOT, "  violation at %.3f s", violation.timeNanos() / 1e9);
+    }
+}

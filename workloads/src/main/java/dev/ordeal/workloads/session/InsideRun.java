@@ -1,17 +1,20 @@
 package dev.ordeal.workloads.session;
 
 import dev.ordeal.checker.history.HistoryWriter;
+import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.jvm.NodeVisit;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.Progress;
 import dev.ordeal.workloads.run.Runner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /// The program that carries out a run in virtual time. It is a process of the same simulation as its nodes, so that clients, faults and
 /// timers are in virtual time too. [SimulatedJvm] starts it.
@@ -27,6 +30,11 @@ final class InsideRun {
     /// Why the run failed; missing if it did not.
     static final String FAILURE = "failure.txt";
 
+    /// Begins a line of the standard output with the virtual time in nanoseconds, and the state of the run in words.
+    static final String PROGRESS = "ordeal-progress ";
+
+    private static final long PROGRESS_NANOS = 250_000_000L;
+
     public static void main(String[] arguments) throws IOException {
         try {
             Scenario scenario = PlanJson.read(Files.readString(FOLDER.resolve(PLAN)));
@@ -37,6 +45,18 @@ final class InsideRun {
         }
         // Libraries of clients leave threads and shutdown hooks behind.
         Runtime.getRuntime().halt(0);
+    }
+
+    /// In every run, also if nobody watches: a run must make the same steps either way.
+    private static void tellProgress(EventLoop loop, Runner runner, LiveCluster nodes) {
+        Progress progress = runner.progress();
+        Optional<String> awaited = nodes.waitsFor();
+        String restarts =
+                progress.phase() == RunPhase.START
+                        ? ""
+                        : awaited.map("  waiting for "::concat).orElse("");
+        System.out.println(PROGRESS + loop.nanos() + " " + progress.inWords(awaited) + restarts);
+        var unused = loop.after(PROGRESS_NANOS, () -> tellProgress(loop, runner, nodes));
     }
 
     private static void carryOut(Scenario scenario, NodeOptions options) throws IOException {
@@ -54,6 +74,7 @@ final class InsideRun {
             Runner runner =
                     new Runner(scenario.spec(), scenario.plan(), nodes, history, 0, startTimeout);
             NodeVisit.planIfAsked(nodes, loop);
+            var unused = loop.after(0, () -> tellProgress(loop, runner, nodes));
             try {
                 loop.runUntil(runner.start());
                 loop.runUntil(runner.run());

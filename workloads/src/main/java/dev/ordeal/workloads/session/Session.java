@@ -67,6 +67,7 @@ public final class Session {
     private String repeat;
     private Duration startTimeout = ClusterSpec.START_TIMEOUT;
     private Consumer<String> notes = note -> {};
+    private Consumer<String> progress = line -> {};
     private List<String> ignored = List.of();
     private List<String> allowed = List.of();
     private boolean ofSearch;
@@ -134,6 +135,12 @@ public final class Session {
     /// Gives sentences about the cluster to `reader`, on any thread.
     public Session withNotes(Consumer<String> reader) {
         notes = reader;
+        return this;
+    }
+
+    /// Gives `reader` the progress of a run in virtual time, a line each second, on any thread. Other runs have a [Watcher].
+    public Session withProgress(Consumer<String> reader) {
+        progress = reader;
         return this;
     }
 
@@ -312,6 +319,9 @@ public final class Session {
     /// @return null if the user has interrupted the run: its record is cut
     private @Nullable RepeatedRun runIn(SimulatedJvm jvm, Scenario possible) {
         boolean isNew = jvm.isNew();
+        if (debugging == null) {
+            jvm.reportTo(progress);
+        }
         enter(jvm::kill);
         try {
             SimulatedJvm.Outcome outcome = jvm.run(possible, nodeOptions(), directory, null);
@@ -417,6 +427,7 @@ public final class Session {
     /// An interrupt ends it.
     private SimulatedJvm newJvm() {
         SimulatedJvm jvm = SimulatedJvm.start(options());
+        jvm.reportTo(line -> progress.accept("again " + line));
         enter(jvm::kill);
         return jvm;
     }

@@ -19,10 +19,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,11 @@ final class SimulatedJvm implements AutoCloseable {
     record Debugging(int port, long atNanos, Runnable waits) {}
 
     private @Nullable Debugging debugging;
+    private Consumer<String> progressReader = line -> {};
+
+    /// The last [line of progress][InsideRun#PROGRESS].
+    private volatile String progress = "";
+
     private final List<String> access;
     private final WorkFolder folder;
     private final Process process;
@@ -112,6 +119,7 @@ final class SimulatedJvm implements AutoCloseable {
     }
 
     void release() {
+        progressReader = line -> {};
         if (isInStep && !isKilled && loadings < MOST_LOADINGS && debugging == null) {
             IDLE.add(this);
         } else {
@@ -184,7 +192,7 @@ final class SimulatedJvm implements AutoCloseable {
             long at = debugging == null ? -1 : debugging.atNanos();
             requests.write("%s %s %s %s%n".formatted(scenario.spec().seed(), kind, at, file));
             requests.flush();
-            Outcome outcome = answer();
+            Outcome outcome = directory == null ? answer() : watchedAnswer(run, directory);
             if (directory != null) {
                 move(run, directory);
             }
@@ -250,9 +258,35 @@ final class SimulatedJvm implements AutoCloseable {
         }
     }
 
+    /// Gives this reader a line each second while a recorded run lasts, on any thread.
+    void reportTo(Consumer<String> reader) {
+        progressReader = reader;
+    }
+
+    private Outcome watchedAnswer(Path run, RunDirectory directory) throws IOException {
+        progress = InsideRun.PROGRESS + "0 loading";
+        GrowingRecord growing = new GrowingRecord(run, directory.path(), this::reportProgress);
+        try (growing) {
+            return answer();
+        }
+    }
+
+    private void reportProgress() {
+        String[] words = progress.split(" ", 3);
+        progressReader.accept(
+                String.format(
+                        Locale.ROOT,
+                        "at %.1f s: %s",
+                        Long.parseLong(words[1]) / 1e9,
+                        words[2].strip()));
+    }
+
     private Outcome answer() throws IOException {
         for (String line = answers.readLine(); line != null; line = answers.readLine()) {
             String[] words = line.split(" ", -1);
+            if (line.startsWith(InsideRun.PROGRESS)) {
+                progress = line;
+            }
             if (line.equals(WAITS) && debugging != null) {
                 debugging.waits().run();
             }

@@ -80,7 +80,9 @@ final class SimulatedJvmMain {
                                 });
             }
             VirtualNode ordeal = simulation.node("ordeal");
-            ordeal.surroundings.output(log::println, log::println);
+            ordeal.surroundings.output(
+                    line -> (line.startsWith(InsideRun.PROGRESS) ? answers : log).println(line),
+                    log::println);
             ordeal.shares(JSON);
             ordeal.reuse(classes);
             ordeal.makeObserver();

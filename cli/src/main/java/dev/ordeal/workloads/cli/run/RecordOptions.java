@@ -11,6 +11,7 @@ import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.LiveLine;
 import dev.ordeal.workloads.cli.terminal.Output;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
+import dev.ordeal.workloads.cli.terminal.ProgressLine;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.explore.Tries;
@@ -188,7 +189,13 @@ final class RecordOptions {
         }
         Session.Watcher watcher =
                 (time, runner) -> new LiveLine(time, runner, session::waitsFor, messages)::close;
-        JudgedRun judged = session.run(adaptation, watcher);
+        JudgedRun judged;
+        try (ProgressLine line = new ProgressLine(messages)) {
+            String seed = "seed " + scenario.spec().seed() + " ";
+            judged =
+                    session.withProgress(state -> line.printIfDue(seed + state))
+                            .run(adaptation, watcher);
+        }
         if (!keep && judged.exitCode() == 0) {
             session.directory().deleteNodeData();
         }

@@ -4,6 +4,8 @@ import java.io.PrintWriter;
 
 /// Shows the progress of a command: on a terminal one line that is updated, elsewhere a new line every few seconds.
 public final class ProgressLine implements AutoCloseable {
+    private static final int COLUMNS = 80;
+
     private final PrintWriter out;
     private final boolean watched = Output.isTerminal();
     private long saidNanos = System.nanoTime();
@@ -19,6 +21,16 @@ public final class ProgressLine implements AutoCloseable {
 
     public boolean isDue() {
         return System.nanoTime() - saidNanos >= intervalNanos();
+    }
+
+    /// On a terminal it is cut, because a line that wraps cannot be erased.
+    public void printIfDue(String line) {
+        if (isDue()) {
+            print(
+                    watched && line.length() >= COLUMNS
+                            ? line.substring(0, COLUMNS - 2) + "…"
+                            : line);
+        }
     }
 
     public void print(String line) {

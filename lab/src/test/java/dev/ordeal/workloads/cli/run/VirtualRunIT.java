@@ -17,8 +17,10 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -144,6 +146,31 @@ final class VirtualRunIT {
         assertThat(judged.text()).contains("panic: at once", "not yet repeated");
         assertThat(ordeal("check", session.directory().path().toString())).isEqualTo(1);
         assertThat(out.toString()).contains("not yet repeated");
+    }
+
+    /// The second run would never end.
+    @Test
+    void aLongStartShowsWhatItWaitsForAndItsLog() throws IOException {
+        assertThat(ordeal("init", "--example", folder.resolve("store").toString())).isZero();
+        assertThat(run("--nodes", "1", "--time", "1s", "--seed", "1")).isZero();
+        Scenario scenario =
+                PlanJson.read(Files.readString(folder.resolve("results/latest/plan.json")));
+        beforeServer("import time\nwhile True: print('warming up', flush=True); time.sleep(0.001)");
+        Session session = Session.begin(scenario, folder.resolve("results"), "slow");
+        Path log = session.directory().node("n1").resolve("node.log");
+        List<String> lines = new CopyOnWriteArrayList<>();
+
+        var unused =
+                session.withStartTimeout(Duration.ofDays(1))
+                        .withProgress(line -> {
+                            if (line.contains("waiting") && log.toFile().length() > 0) {
+                                lines.add(line);
+                                session.interrupt();
+                            }
+                        })
+                        .run(LiveClusters::requireFaults, Session.Watcher.NONE);
+
+        assertThat(lines.getFirst()).matches("at [0-9.]+ s: waiting for n1 to serve .*");
     }
 
     @Test

@@ -1,14 +1,13 @@
-package dev.ordeal.workloads.cli.terminal;
+package dev.ordeal.workloads.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.history.NemesisEvent.ViolationSeen;
 import dev.ordeal.checker.history.RunPhase;
-import dev.ordeal.workloads.run.Progress;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class LiveLineTest {
+final class ProgressTest {
     @Test
     void saysWhatTheStartWaitsFor() {
         assertThat(starting(0, Optional.empty())).startsWith("starting the nodes  ");
@@ -19,12 +18,16 @@ final class LiveLineTest {
 
     @Test
     void saysWhyTheLoadGoesOnAfterItsTime() {
-        assertThat(LiveLine.inWords(begun(RunPhase.LOAD, 9), Optional.empty()))
+        assertThat(inWords(begun(RunPhase.LOAD, 9), Optional.empty()))
                 .startsWith("until each fault had its turn  ok 0  failed 0  unknown 9");
     }
 
     private static String starting(long unknown, Optional<String> waitsFor) {
-        return LiveLine.inWords(begun(RunPhase.START, unknown), waitsFor);
+        return inWords(begun(RunPhase.START, unknown), waitsFor);
+    }
+
+    private static String inWords(Progress progress, Optional<String> cause) {
+        return progress.inWords(cause);
     }
 
     private static Progress begun(RunPhase phase, long unknown) {
@@ -35,7 +38,7 @@ final class LiveLineTest {
     @Test
     void showsTimeCountsLeaderAndFault() {
         assertThat(
-                        LiveLine.inWords(
+                        inWords(
                                 new Progress(
                                         RunPhase.LOAD,
                                         12_300_000_000L,
@@ -50,7 +53,7 @@ final class LiveLineTest {
                         "13 s left  ok 1832  failed 12  unknown 40  leader n3  partition majority-ring")
                 .hasSizeLessThan(80);
         assertThat(
-                        LiveLine.inWords(
+                        inWords(
                                 new Progress(
                                         RunPhase.HEAL,
                                         0,
