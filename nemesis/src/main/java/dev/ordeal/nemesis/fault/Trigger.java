@@ -9,9 +9,15 @@ import org.jspecify.annotations.Nullable;
 /// @param node whose events count; null: those of all
 /// @param nth counted from 1, from the time of the strike on
 /// @param after whether the call is carried out first
+/// @param delayNanos the strike comes this much later, and the node is not held
 /// @param inStart whether the count begins with the first start of the nodes instead
 public record Trigger(
-        String event, @Nullable NodeId node, int nth, boolean after, boolean inStart) {
+        String event,
+        @Nullable NodeId node,
+        int nth,
+        boolean after,
+        long delayNanos,
+        boolean inStart) {
     public Trigger {
         if (event.isBlank() || nth < 1) {
             throw new IllegalArgumentException(
@@ -20,8 +26,18 @@ public record Trigger(
         }
     }
 
+    /// A trigger for the events of any node under load, which holds that node.
+    public Trigger(String event, int nth, boolean after) {
+        this(event, null, nth, after, 0, false);
+    }
+
+    public Trigger delayed(long nanos) {
+        return new Trigger(event, node, nth, true, nanos, inStart);
+    }
+
     /// `after "fsync wal"`
     public String text() {
-        return "%s \"%s\"".formatted(after ? "after" : "before", event);
+        return (delayNanos > 0 ? "soon " : "")
+                + "%s \"%s\"".formatted(after ? "after" : "before", event);
     }
 }

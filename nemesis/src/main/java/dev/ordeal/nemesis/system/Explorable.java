@@ -44,6 +44,11 @@ public interface Explorable {
         return Map.of();
     }
 
+    /// Whether it keeps its claims with more nodes than usual. A description may count on its number.
+    default boolean takesMoreNodes() {
+        return false;
+    }
+
     /// They are checked in every run, on every cluster.
     default List<LogInvariant> invariants() {
         return List.of();

@@ -3,9 +3,11 @@ package dev.ordeal.systems.yaml;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The `start`, `environment` and `files` of a service.
 record LaunchTemplate(
@@ -30,5 +32,13 @@ record LaunchTemplate(
         told.addAll(files.values());
         return told.stream().anyMatch(Template::tellsPort)
                 && told.stream().noneMatch(Template::tellsHost);
+    }
+
+    /// Whether nodes are told who the others are, however many.
+    boolean tellsPeers() {
+        return Stream.of(start, environment.values(), files.values())
+                .flatMap(Collection::stream)
+                .map(Template::text)
+                .anyMatch(text -> text.contains("{peers:") || text.contains("{others:"));
     }
 }

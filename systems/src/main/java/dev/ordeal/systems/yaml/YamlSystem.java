@@ -219,6 +219,11 @@ class YamlSystem extends DescribedSystem
     }
 
     @Override
+    public boolean takesMoreNodes() {
+        return templates().anyMatch(LaunchTemplate::tellsPeers);
+    }
+
+    @Override
     public List<LogInvariant> invariants() {
         return description.promises.invariants();
     }

@@ -30,6 +30,9 @@ public final class DiskFile {
     /// Stands for all blocks of zeros: mapped files are often large and nearly empty.
     private static final byte[] ZEROS = new byte[BLOCK];
 
+    /// Logs cut off many megabytes of zeros at each start.
+    private static final int BLOCKS_AT_ONCE = 16;
+
     private record Range(long from, long to) {}
 
     /// A part of the file that was safe is cut off. That reaches the disk as a change of a name does, by the [journal][Names].
@@ -115,7 +118,8 @@ public final class DiskFile {
             return true;
         }
         for (Map.Entry<Long, byte[]> block : before.entrySet()) {
-            byte[] now = read(block.getKey());
+            byte[] now = new byte[(int) Math.min(BLOCK, safe - block.getKey() * BLOCK)];
+            read(block.getKey() * BLOCK, now);
             if (!Arrays.equals(block.getValue(), 0, now.length, now, 0, now.length)) {
                 return true;
             }
@@ -210,12 +214,39 @@ public final class DiskFile {
         if (from >= end) {
             return;
         }
+        byte[] part = {};
+        long partFrom = 0;
         for (long block = from / BLOCK; block * BLOCK < end; block++) {
-            if (!before.containsKey(block)) {
-                byte[] onDisk = dropped.remove(block);
-                before.put(block, onDisk == null ? read(block) : onDisk);
+            if (before.containsKey(block)) {
+                continue;
             }
+            long at = block * BLOCK;
+            if (at >= partFrom + part.length) {
+                part =
+                        part.length > 0
+                                ? part
+                                : new byte
+                                        [BLOCK
+                                                * (int)
+                                                        Math.min(
+                                                                BLOCKS_AT_ONCE,
+                                                                Math.ceilDiv(end - at, BLOCK))];
+                partFrom = at;
+                read(at, part);
+            }
+            byte[] onDisk = dropped.remove(block);
+            before.put(
+                    block,
+                    onDisk == null
+                            ? blockIn(part, (int) (at - partFrom), (int) Math.min(BLOCK, safe - at))
+                            : onDisk);
         }
+    }
+
+    private static byte[] blockIn(byte[] part, int from, int size) {
+        return Arrays.equals(part, from, from + size, ZEROS, 0, BLOCK)
+                ? ZEROS
+                : Arrays.copyOfRange(part, from, from + size);
     }
 
     /// Notices that the kernel has written a mapped file. No program has run since it did.
@@ -239,17 +270,17 @@ public final class DiskFile {
         }
     }
 
-    private byte[] read(long block) throws IOException {
+    private void read(long from, byte[] bytes) throws IOException {
         if (reading == null) {
             reading = new RandomAccessFile(path.toFile(), "r");
         }
-        byte[] bytes = new byte[(int) Math.min(BLOCK, safe - block * BLOCK)];
-        reading.seek(block * BLOCK);
-        for (int at = 0, count;
+        reading.seek(from);
+        int at = 0;
+        for (int count;
                 at < bytes.length && (count = reading.read(bytes, at, bytes.length - at)) > 0; ) {
             at += count;
         }
-        return Arrays.equals(bytes, ZEROS) ? ZEROS : bytes;
+        Arrays.fill(bytes, at, bytes.length, (byte) 0);
     }
 
     void sync() throws IOException {

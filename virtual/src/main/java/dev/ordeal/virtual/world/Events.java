@@ -50,8 +50,7 @@ public final class Events {
     /// A program is about to do something.
     ///
     /// @return where it must [#stop]; null: it goes on. If several are due, the others wait for their next event
-    public @Nullable Breakpoint report(Node program, String kind) {
-        Event event = new Event(scheduler.nanos(), program.name, kind);
+    public @Nullable Breakpoint report(Event event) {
         if (isRecording && recorded.size() < MOST) {
             recorded.add(event);
         }

@@ -21,6 +21,7 @@ final class Behaviours {
     static final String EVENT = "event ";
     static final String IN_START = "start ";
     static final String PAIR = "pair ";
+    static final String TWICE = "twice ";
     static final String FAULT = "fault ";
     static final String EXPECTED = "expected ";
     static final String REACHED = "reached ";
@@ -53,6 +54,7 @@ final class Behaviours {
         History history = attempt.history();
         Behaviours seen = new Behaviours(history);
         seen.addEvents(attempt.events());
+        seen.addTwins(attempt.events());
         seen.addPairs(attempt.events(), EventCatalog::isLine);
         seen.addPairs(attempt.events(), EventCatalog::isOfDisk);
         history.nemesis(NemesisEvent.FaultProbed.class)
@@ -113,6 +115,36 @@ final class Behaviours {
                 add(PAIR + before + " > " + event.kind(), event.nanos());
             }
         }
+    }
+
+    /// Lines of one kind that end with the same number, on one node or on two. Where that is rare, something happens twice that should not.
+    private void addTwins(List<Event> events) {
+        Map<List<String>, Set<String>> nodesByLine = new HashMap<>();
+        for (Event event : events) {
+            String number = lastNumber(event.line());
+            if (!number.isEmpty()) {
+                Set<String> nodes =
+                        nodesByLine.computeIfAbsent(
+                                List.of(event.kind(), number), first -> new HashSet<>());
+                if (!nodes.add(event.machine())) {
+                    add(TWICE + "on one node " + event.kind(), event.nanos());
+                } else if (nodes.size() > 1) {
+                    add(TWICE + "on two nodes " + event.kind(), event.nanos());
+                }
+            }
+        }
+    }
+
+    private static String lastNumber(String line) {
+        int end = line.length();
+        while (end > 0 && !Character.isDigit(line.charAt(end - 1))) {
+            end--;
+        }
+        int start = end;
+        while (start > 0 && Character.isLetterOrDigit(line.charAt(start - 1))) {
+            start--;
+        }
+        return line.substring(start, end);
     }
 
     private void add(String name, long nanos) {

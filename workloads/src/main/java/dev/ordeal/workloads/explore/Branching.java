@@ -131,7 +131,11 @@ record Branching(Scenario plan, Attempt run, Predicate<Scenario> isBad, BooleanS
                                         event -> counts.getOrDefault(event.kind(), 0L)))
                         .map(event ->
                                 new Inevitability.Line(
-                                        event.nanos(), event.machine(), event.kind()));
+                                        event.nanos(),
+                                        event.machine(),
+                                        event.line().isEmpty()
+                                                ? event.kind()
+                                                : "log " + event.line()));
         return Stream.concat(faults, events)
                 .filter(line ->
                         line.atNanos() >= fromNanos && line.atNanos() <= toNanos + Stretch.MILLI)

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The kinds of events that earlier tries have shown. A group is drawn first, so that hundreds of lines of a log do not crowd out five files.
 final class EventCatalog {
@@ -14,6 +15,12 @@ final class EventCatalog {
     private final List<String> answers = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
     private final List<String> ofStart = new ArrayList<>();
+
+    private final List<String> ofFailover = new ArrayList<>();
+
+    void addOfFailover(String kind) {
+        ofFailover.add(kind);
+    }
 
     void add(String kind) {
         group(kind).add(kind);
@@ -61,6 +68,14 @@ final class EventCatalog {
 
     Optional<String> ofDisk(Dice dice) {
         return from(List.of(ofDisk), dice);
+    }
+
+    Optional<String> ofFailover(Dice dice) {
+        return from(
+                Stream.of(ofDisk, sends, sends, lines, lines)
+                        .map(group -> group.stream().filter(ofFailover::contains).toList())
+                        .toList(),
+                dice);
     }
 
     Optional<String> ofStart(Dice dice) {

@@ -9,7 +9,7 @@ import java.util.List;
 record LinkByLink() implements Way {
     @Override
     public int percent() {
-        return 30;
+        return 22;
     }
 
     @Override

@@ -19,7 +19,7 @@ record MixedFaults() implements Way {
 
     @Override
     public int percent() {
-        return 55;
+        return 25;
     }
 
     @Override

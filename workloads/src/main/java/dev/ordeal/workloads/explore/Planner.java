@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.explore;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
@@ -10,7 +11,9 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,14 +23,17 @@ final class Planner {
     private static final long SECOND = 1_000 * Stretch.MILLI;
     private static final long SURVEY_FAULT_NANOS = 12 * SECOND;
 
+    private static final long SURVEY_PAUSE_NANOS = 2 * SECOND;
+
     /// A shorter outage was no election.
     private static final long SHORTEST_ELECTION_NANOS = SECOND / 5;
 
-    /// Most tries have this number of nodes. Three show nearly all that five do, and cost less.
-    private static final int MAIN_COUNT = 3;
+    /// How often each number of nodes is drawn. Three show most of what five do, and cost less.
+    private static final List<Integer> NODE_COUNTS =
+            List.of(3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 4, 1, 1);
 
-    private static final int NEW_TAILS_PERCENT = Integer.getInteger("Tails", 35);
-    private static final int FIRST_START_PERCENT = 10;
+    private static final int NEW_TAILS_PERCENT = Integer.getInteger("Tails", 25);
+    private static final int FIRST_START_PERCENT = 12;
 
     final EventCatalog events = new EventCatalog();
     final Corpus corpus = new Corpus();
@@ -65,6 +71,17 @@ final class Planner {
                 && seen.outageNanos()
                         > (space.base().needs(Control.LEADER) ? 0 : SHORTEST_ELECTION_NANOS)) {
             electionNanos = Math.max(SHORTEST_ELECTION_NANOS, seen.outageNanos());
+            seen.behaviours()
+                    .forEach((name, nanos) -> {
+                        long sinceFault =
+                                (nanos - SURVEY_PAUSE_NANOS)
+                                        % (SURVEY_PAUSE_NANOS + SURVEY_FAULT_NANOS);
+                        if (name.startsWith(Behaviours.EVENT)
+                                && sinceFault >= 0
+                                && sinceFault <= electionNanos) {
+                            events.addOfFailover(name.substring(Behaviours.EVENT.length()));
+                        }
+                    });
         }
     }
 
@@ -104,27 +121,33 @@ final class Planner {
         Fault fault = possible.getFirst();
         List<NodeId> ids = space.base().services().nodes();
         List<Strike> strikes = new ArrayList<>();
-        long at = SECOND;
+        long at = SURVEY_PAUSE_NANOS;
         for (int i = 0; i < (fault.aimsAtTheLeader() ? 1 : Math.min(3, nodes)); i++) {
             Strike strike = new Strike(0, at, SURVEY_FAULT_NANOS, fault, dice.seed());
             strikes.add(
                     fault.aimsAtTheLeader()
                             ? strike
                             : strike.resolved(at, strike.aimedAt(ids.get(i), ids).orElseThrow()));
-            at = strike.endNanos() + SECOND;
+            at = strike.endNanos() + SURVEY_PAUSE_NANOS;
         }
         Candidate calm = swarm.calm(nodes, at);
         return calm.continued(0, strikes, calm.endNanos());
     }
 
     private Candidate fresh(Dice dice) {
-        int usual = working.contains(MAIN_COUNT) ? MAIN_COUNT : working.getFirst();
-        Candidate load =
-                swarm.drawn(dice.percent(65) ? usual : dice.oneOf(working), electionNanos, dice);
+        List<Integer> counts =
+                Stream.concat(
+                                NODE_COUNTS.stream().filter(working::contains),
+                                Collections.nCopies(
+                                        NODE_COUNTS.contains(working.getFirst()) ? 0 : 10,
+                                        working.getFirst())
+                                        .stream())
+                        .toList();
+        Candidate load = swarm.drawn(dice.oneOf(counts), electionNanos, dice);
         Stretch stretch = stretch(load, 0, load.endNanos(), dice);
         List<Strike> strikes = Way.drawSome(stretch);
         if (crashesFirstStart && dice.percent(FIRST_START_PERCENT)) {
-            strikes.addAll(AtEvents.inFirstStart(stretch));
+            strikes.addAll(CrashPoints.inFirstStart(stretch));
         }
         return load.continued(0, strikes, load.endNanos());
     }
@@ -137,7 +160,7 @@ final class Planner {
                 hitsEvent
                         ? corpus.rarest(1, name -> Behaviours.lastEvent(name).equals(event), dice)
                         : corpus.rarest(
-                                5,
+                                (int) dice.logBetween(4, 40),
                                 name ->
                                         Behaviours.lastEvent(name)
                                                 .filter(Event::isMessage)
@@ -161,7 +184,8 @@ final class Planner {
             Stretch stretch = stretch(entry.plan(), cut, end, dice);
             List<Strike> tail = new ArrayList<>();
             if (hitsEvent) {
-                tail.addAll(AtEvents.rule(stretch, event.orElseThrow(), dice.logBetween(1, 6)));
+                EventRule.drawn(stretch, event.orElseThrow(), EventRule.ANY_KIND)
+                        .ifPresent(rule -> tail.addAll(rule.strikes(dice.logBetween(1, 6))));
             }
             tail.addAll(Way.drawSome(stretch));
             return entry.plan().continued(Math.min(cut, entry.plan().endNanos()), tail, end);
@@ -189,11 +213,13 @@ final class Planner {
 
     private Stretch stretch(Candidate plan, long fromNanos, long toNanos, Dice dice) {
         RunSpec spec = plan.whole().spec();
+        Timing timing = Objects.requireNonNullElse(plan.whole().timing(), Timing.CALM);
         return new Stretch(
                 spec.with(space.faults(spec.nodes())),
                 fromNanos,
                 toNanos,
                 electionNanos,
+                2 * timing.latencyNanos() + timing.syncNanos(),
                 space.pace(),
                 events,
                 dice);

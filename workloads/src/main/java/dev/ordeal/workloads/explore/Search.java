@@ -46,7 +46,7 @@ final class Search {
         return Collections.unmodifiableSet(behaviourNumbers.keySet());
     }
 
-    /// Whether the next try only asks if the system runs with fewer nodes, which nobody has claimed.
+    /// Whether the next try only asks if the system runs with another number of nodes, which nobody has claimed.
     boolean isAtOptionalSurvey() {
         return tries > 0 && tries < planner.surveys();
     }

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.explore;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.FaultPace;
@@ -43,16 +44,19 @@ public record Space(
         return base.cluster().running(Systems.named(base.system()).orElseThrow());
     }
 
-    /// The usual number first. There are never more nodes than usual, because a description may count on that.
+    /// The usual number first.
     List<Integer> nodeCounts() {
         TestedSystem system = system();
-        Stream<Integer> fewer =
-                Stream.of(3, 1)
+        boolean mayGrow = base.nodes() >= 3 && Explorable.of(system).takesMoreNodes();
+        Stream<Integer> others =
+                Stream.of(3, 5, 4, 1)
                         .filter(count ->
                                 !fixed.contains(Part.NODES)
-                                        && count < base.nodes()
+                                        && (count < base.nodes()
+                                                || (mayGrow && count > base.nodes()))
+                                        && count <= base.clients()
                                         && system.whyNotNodes(count).isEmpty());
-        return Stream.concat(Stream.of(base.nodes()), fewer).toList();
+        return Stream.concat(Stream.of(base.nodes()), others).toList();
     }
 
     /// The faults that mean something with this number of nodes.

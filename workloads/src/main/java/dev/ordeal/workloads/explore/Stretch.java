@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param spec of the try, with the faults that may strike
 /// @param electionNanos how long this system takes to replace a leader: the unit of all durations
+/// @param roundTripNanos how long a message, an fsync and the answer take in this try
 /// @param pace the user's; null: there is none
 record Stretch(
         RunSpec spec,
         long fromNanos,
         long toNanos,
         long electionNanos,
+        long roundTripNanos,
         @Nullable FaultPace pace,
         EventCatalog events,
         Dice dice) {
@@ -39,6 +41,14 @@ record Stretch(
     /// A duration after which other nodes may act.
     long noticeable() {
         return dice.logBetween(electionNanos / 2, 4 * electionNanos);
+    }
+
+    /// Half of it or more.
+    Stretch part() {
+        long length = dice.between(lengthNanos() / 2, lengthNanos());
+        long from = dice.between(fromNanos, toNanos - length);
+        return new Stretch(
+                spec, from, from + length, electionNanos, roundTripNanos, pace, events, dice);
     }
 
     long anyTime() {

@@ -55,9 +55,9 @@ final class Swarm {
                         base.time().toNanos(),
                         Math.max(
                                 SECOND,
-                                dice.logBetween(8 * electionNanos, 30 * electionNanos)
+                                dice.logBetween(10 * electionNanos, 36 * electionNanos)
                                         / (nodes == 1 ? 3 : 1)));
-        long rate = Math.max(1, dice.logBetween(80, 600) * SECOND / length);
+        long rate = Math.max(1, dice.logBetween(100, 700) * SECOND / length);
         long timeout =
                 Math.clamp(
                         dice.logBetween(electionNanos / 2, 6 * electionNanos),
@@ -66,7 +66,7 @@ final class Swarm {
         Size size =
                 new Size(
                         nodes,
-                        nodes * (int) dice.between(2, 6),
+                        nodes * (int) dice.logBetween(3, 10),
                         rate,
                         (int) dice.logBetween(1, 12),
                         2 * length,

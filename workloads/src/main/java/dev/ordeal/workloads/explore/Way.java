@@ -12,6 +12,8 @@ interface Way {
                     new MixedFaults(),
                     new LinkByLink(),
                     new AtEvents(),
+                    new CrashPoints(),
+                    new Failovers(),
                     new Delays(),
                     new RegularChores());
 
@@ -32,7 +34,11 @@ interface Way {
                         .percent(
                                 Integer.getInteger(
                                         way.getClass().getSimpleName(), way.percent()))) {
-                    strikes.addAll(way.strikes(stretch));
+                    strikes.addAll(
+                            way.strikes(
+                                    stretch.fromNanos() == 0 && stretch.dice().percent(50)
+                                            ? stretch.part()
+                                            : stretch));
                 }
             }
         }

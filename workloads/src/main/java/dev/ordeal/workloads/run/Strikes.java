@@ -237,8 +237,16 @@ final class Strikes {
                 });
         return reached.thenCompose(node ->
                 node.flatMap(it -> strike.aimedAt(it, cluster.nodes()))
-                        .map(course -> inject(strike, course))
+                        .map(course -> injectIn(trigger.delayNanos(), strike, course))
                         .orElseGet(() -> skip(strike, "its event did not come")));
+    }
+
+    private CompletableFuture<Long> injectIn(long delayNanos, Strike strike, Course course) {
+        return delayNanos <= 0
+                ? inject(strike, course)
+                : waitUntil(scheduler.nanos() + delayNanos)
+                        .thenCompose(due ->
+                                over.isDone() ? skip(strike, LOAD_OVER) : inject(strike, course));
     }
 
     /// Waits until a node reaches the moment; if the nodes of the strike are known, until one of them does.

@@ -25,12 +25,13 @@ final class EventFile {
         Map<String, Integer> numbers = new LinkedHashMap<>();
         ByteBuffer bytes =
                 ByteBuffer.allocate(
-                                Integer.BYTES + events.size() * (Long.BYTES + 2 * Integer.BYTES))
+                                Integer.BYTES + events.size() * (Long.BYTES + 3 * Integer.BYTES))
                         .putInt(events.size());
         for (Event event : events) {
             bytes.putLong(event.nanos());
             bytes.putInt(numbers.computeIfAbsent(event.machine(), text -> numbers.size()));
             bytes.putInt(numbers.computeIfAbsent(event.kind(), text -> numbers.size()));
+            bytes.putInt(numbers.computeIfAbsent(event.line(), text -> numbers.size()));
         }
         try (DataOutputStream out =
                 new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
@@ -53,7 +54,11 @@ final class EventFile {
             List<Event> events = new ArrayList<>(bytes.getInt());
             while (bytes.hasRemaining()) {
                 events.add(
-                        new Event(bytes.getLong(), texts[bytes.getInt()], texts[bytes.getInt()]));
+                        new Event(
+                                bytes.getLong(),
+                                texts[bytes.getInt()],
+                                texts[bytes.getInt()],
+                                texts[bytes.getInt()]));
             }
             return events;
         } catch (IOException e) {

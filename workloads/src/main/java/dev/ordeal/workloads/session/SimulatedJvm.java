@@ -34,6 +34,19 @@ final class SimulatedJvm implements AutoCloseable {
     private static final List<String> OPTIONS =
             List.of("-Xss4m", "-XX:+DisplayVMOutputToStderr", "-XX:+ExitOnOutOfMemoryError");
 
+    /// The second compiler saves a third of each run, but first takes about 15 s. So a JVM gets it only when a search has proved long.
+    private static final List<String> OPTIMIZING =
+            List.of(
+                    "-XX:TieredStopAtLevel=4",
+                    "-XX:Tier4InvocationThreshold=30000",
+                    "-XX:Tier4MinInvocationThreshold=5000",
+                    "-XX:Tier4CompileThreshold=60000",
+                    "-XX:Tier4BackEdgeThreshold=200000",
+                    "-XX:InlineSmallCode=1000");
+
+    private static final long PLAIN_NANOS = 45_000_000_000L;
+    private static final int FEWEST_RUNS_TO_OPTIMIZE = 20;
+
     /// With which a JVM ends that has no memory left.
     private static final int OUT_OF_MEMORY = 3;
 
@@ -75,6 +88,8 @@ final class SimulatedJvm implements AutoCloseable {
     private final Process process;
     private int runs;
     private int loadings;
+    private boolean optimizes;
+    private final long startedNanos = System.nanoTime();
 
     /// Whether it has answered its last request.
     private boolean isInStep;
@@ -102,11 +117,23 @@ final class SimulatedJvm implements AutoCloseable {
     static SimulatedJvm idleOrNew(List<String> access) {
         for (SimulatedJvm idle = IDLE.poll(); idle != null; idle = IDLE.poll()) {
             if (idle.access.equals(access) && idle.process.isAlive()) {
-                return idle;
+                return idle.wouldGainByOptimizing() ? idle.optimizingSuccessor() : idle;
             }
             idle.close();
         }
         return start(access);
+    }
+
+    private boolean wouldGainByOptimizing() {
+        return !optimizes
+                && loadings == 0
+                && runs >= FEWEST_RUNS_TO_OPTIMIZE
+                && System.nanoTime() - startedNanos > PLAIN_NANOS;
+    }
+
+    private SimulatedJvm optimizingSuccessor() {
+        close();
+        return start(access, true);
     }
 
     /// A new JVM to which a debugger can connect.
@@ -133,7 +160,14 @@ final class SimulatedJvm implements AutoCloseable {
 
     /// @param access options of the nodes' commands that open modules
     static SimulatedJvm start(List<String> access) {
+        return start(access, false);
+    }
+
+    private static SimulatedJvm start(List<String> access, boolean optimizes) {
         List<String> options = new ArrayList<>(OPTIONS);
+        if (optimizes) {
+            options.addAll(OPTIMIZING);
+        }
         options.addAll(access);
 
         WorkFolder folder = WorkFolder.open();
@@ -143,7 +177,9 @@ final class SimulatedJvm implements AutoCloseable {
             ProcessBuilder jvm =
                     new ProcessBuilder(Command.detached(command)).directory(folder.path().toFile());
             jvm.redirectError(folder.path().resolve(LOG).toFile());
-            return new SimulatedJvm(access, folder, jvm.start());
+            SimulatedJvm started = new SimulatedJvm(access, folder, jvm.start());
+            started.optimizes = optimizes;
+            return started;
         } catch (IllegalStateException | IOException e) {
             folder.close();
             throw new ClusterException(String.valueOf(e.getMessage()), e);

@@ -9,6 +9,7 @@ import dev.ordeal.virtual.kernel.host.Launcher;
 import dev.ordeal.virtual.kernel.host.Scratch;
 import dev.ordeal.virtual.kernel.host.SharedMemory;
 import dev.ordeal.virtual.world.Endpoint;
+import dev.ordeal.virtual.world.Event;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -147,9 +148,9 @@ public final class Batch {
         Program program = process.program;
         Endpoint connection = socket.endpoint();
         if (program.isWatched && program.events().areWanted() && connection != null) {
-            String kind = EventKinds.ofMessage(connection, bytes, bytes.length);
-            if (kind != null) {
-                var unused = program.events().report(program, kind);
+            Event event = CallEvents.ofMessage(program, connection, bytes, bytes.length);
+            if (event != null) {
+                var unused = program.events().report(event);
             }
         }
         return socket.writeBytes(bytes);

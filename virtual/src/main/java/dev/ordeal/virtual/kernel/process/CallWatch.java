@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel.process;
 
 import dev.ordeal.virtual.kernel.fd.FileDescription;
 import dev.ordeal.virtual.world.Breakpoint;
+import dev.ordeal.virtual.world.Event;
 import dev.ordeal.virtual.world.Events;
 import dev.ordeal.virtual.world.StoppedCall;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +43,8 @@ final class CallWatch {
             return true;
         }
         reportedCall = thread.callsMade();
-        String kind = events.areWanted() ? EventKinds.of(thread) : null;
-        Breakpoint reached = kind == null ? null : events.report(program, kind);
+        Event event = events.areWanted() ? CallEvents.of(thread) : null;
+        Breakpoint reached = event == null ? null : events.report(event);
         if (reached == null || reached.isAfter) {
             passed = reached;
             return false;

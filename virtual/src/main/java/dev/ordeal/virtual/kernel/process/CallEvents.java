@@ -17,13 +17,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Which [Event] a system call is, before it is carried out.
-final class EventKinds {
+final class CallEvents {
     private static final int LINE_BYTES = 300;
 
-    private EventKinds() {}
+    private CallEvents() {}
 
     /// Null if the thread's call is none.
-    static @Nullable String of(LinuxThread thread) {
+    static @Nullable Event of(LinuxThread thread) {
         try {
             return ofValid(thread);
         } catch (Memory.BadAddress | Memory.Gone e) {
@@ -31,7 +31,7 @@ final class EventKinds {
         }
     }
 
-    private static @Nullable String ofValid(LinuxThread thread) {
+    private static @Nullable Event ofValid(LinuxThread thread) {
         Memory memory = thread.memory();
         long first = thread.arguments[0];
         long second = thread.arguments[1];
@@ -49,18 +49,20 @@ final class EventKinds {
             case PWRITE64, PWRITEV, PWRITEV2 -> ofOpenFile("write", thread);
             case FSYNC, FDATASYNC -> ofOpenFile("fsync", thread);
             case FTRUNCATE, FALLOCATE -> ofOpenFile("truncate", thread);
-            case MSYNC -> "fsync mapping";
-            case RENAME -> ofPath("rename", memory.text(second));
-            case RENAMEAT, RENAMEAT2 -> ofPath("rename", memory.text(thread.arguments[3]));
-            case UNLINK -> ofPath("unlink", memory.text(first));
-            case UNLINKAT -> ofPath("unlink", memory.text(second));
-            case OPEN -> (second & O_CREAT) == 0 ? null : ofPath("create", memory.text(first));
-            case OPENAT -> (third & O_CREAT) == 0 ? null : ofPath("create", memory.text(second));
+            case MSYNC -> ofPath(thread, "fsync", "mapping");
+            case RENAME -> ofPath(thread, "rename", memory.text(second));
+            case RENAMEAT, RENAMEAT2 -> ofPath(thread, "rename", memory.text(thread.arguments[3]));
+            case UNLINK -> ofPath(thread, "unlink", memory.text(first));
+            case UNLINKAT -> ofPath(thread, "unlink", memory.text(second));
+            case OPEN ->
+                    (second & O_CREAT) == 0 ? null : ofPath(thread, "create", memory.text(first));
+            case OPENAT ->
+                    (third & O_CREAT) == 0 ? null : ofPath(thread, "create", memory.text(second));
             default -> null;
         };
     }
 
-    private static @Nullable String ofWrite(LinuxThread thread, Supplier<List<Iovec>> buffers) {
+    private static @Nullable Event ofWrite(LinuxThread thread, Supplier<List<Iovec>> buffers) {
         int fd = (int) thread.arguments[0];
         FileDescription description = thread.process.fds.get(fd);
         if (description == null) {
@@ -68,25 +70,31 @@ final class EventKinds {
         }
         if (description instanceof Console) {
             String text = new String(head(thread, buffers.get(), LINE_BYTES), UTF_8);
-            String words = Shapes.ofLine(text.lines().findFirst().orElse(""));
-            return words.isEmpty() ? null : Event.LOG + " " + words;
+            String line = text.lines().findFirst().orElse("");
+            String words = Shapes.ofLine(line);
+            return words.isEmpty()
+                    ? null
+                    : event(thread.process.program, Event.LOG + " " + words, line);
         }
         Endpoint connection = description.endpoint();
         if (connection == null) {
             return null;
         }
         List<Iovec> sent = buffers.get();
-        return ofMessage(connection, head(thread, sent, Shapes.HEAD_BYTES), Memory.size(sent));
+        return ofMessage(
+                thread.process.program,
+                connection,
+                head(thread, sent, Shapes.HEAD_BYTES),
+                Memory.size(sent));
     }
 
     /// Null for what stays on the machine.
-    static @Nullable String ofMessage(Endpoint connection, byte[] head, int size) {
+    static @Nullable Event ofMessage(Program program, Endpoint connection, byte[] head, int size) {
         if (size == 0 || connection.isLocal()) {
             return null;
         }
-        return (connection.leadsToWatched() ? Event.SEND : Event.ANSWER)
-                + " "
-                + Shapes.ofMessage(head, size);
+        String verb = connection.leadsToWatched() ? Event.SEND : Event.ANSWER;
+        return event(program, verb + " " + Shapes.ofMessage(head, size), "");
     }
 
     private static byte[] head(LinuxThread thread, List<Iovec> buffers, int most) {
@@ -99,14 +107,18 @@ final class EventKinds {
         return thread.memory().gather(parts);
     }
 
-    private static @Nullable String ofOpenFile(String verb, LinuxThread thread) {
+    private static @Nullable Event ofOpenFile(String verb, LinuxThread thread) {
         String path =
                 Linux.readlink(
                         "/proc/" + thread.process.hostPid + "/fd/" + (int) thread.arguments[0]);
-        return thread.process.program.paths.isOnDisk(path) ? ofPath(verb, path) : null;
+        return thread.process.program.paths.isOnDisk(path) ? ofPath(thread, verb, path) : null;
     }
 
-    private static String ofPath(String verb, String path) {
-        return verb + " " + Shapes.ofPath(path);
+    private static Event ofPath(LinuxThread thread, String verb, String path) {
+        return event(thread.process.program, verb + " " + Shapes.ofPath(path), "");
+    }
+
+    private static Event event(Program program, String kind, String line) {
+        return new Event(program.nanos(), program.name, kind, line);
     }
 }

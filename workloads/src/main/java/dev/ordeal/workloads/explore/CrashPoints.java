@@ -1,0 +1,80 @@
+package dev.ordeal.workloads.explore;
+
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Crashes a node once at each of many places, mostly between two steps on its disk, and restarts it at once. So one try tests many
+/// recoveries.
+record CrashPoints() implements Way {
+    @Override
+    public int percent() {
+        return 25;
+    }
+
+    @Override
+    public List<Strike> strikes(Stretch stretch) {
+        Dice dice = stretch.dice();
+        List<Fault> crashes = crashesOfOne(stretch);
+        List<Strike> strikes = new ArrayList<>();
+        for (long count = dice.logBetween(8, 32); count > 0 && !crashes.isEmpty(); count--) {
+            Optional<String> event =
+                    stretch.events()
+                            .ofDisk(dice)
+                            .filter(kind -> dice.percent(75))
+                            .or(() -> stretch.events().any(dice));
+            // A rare event may come only once, so its strike must wait early.
+            event.ifPresent(kind ->
+                    strikes.add(
+                            new EventRule(
+                                            stretch,
+                                            kind,
+                                            dice.oneOf(crashes),
+                                            dice.percent(50)
+                                                    ? EventRule.Side.BEFORE
+                                                    : EventRule.Side.AFTER,
+                                            true,
+                                            false)
+                                    .strike(Math.min(stretch.anyTime(), stretch.anyTime()), 1)));
+        }
+        return strikes;
+    }
+
+    /// The same in the first start of the nodes.
+    static List<Strike> inFirstStart(Stretch stretch) {
+        Dice dice = stretch.dice();
+        List<Fault> crashes = crashesOfOne(stretch);
+        List<Strike> strikes = new ArrayList<>();
+        for (int i = 0; i < 4 && !crashes.isEmpty(); i++) {
+            stretch.events()
+                    .ofStart(dice)
+                    .map(event ->
+                            new Trigger(
+                                    event,
+                                    null,
+                                    (int) dice.logBetween(1, 2L * stretch.spec().nodes()),
+                                    dice.percent(50),
+                                    0,
+                                    true))
+                    .ifPresent(trigger ->
+                            strikes.add(
+                                    stretch.strike(0, Stretch.MILLI, dice.oneOf(crashes))
+                                            .triggeredBy(trigger)));
+        }
+        return strikes;
+    }
+
+    /// Mostly power failures, which undo more.
+    private static List<Fault> crashesOfOne(Stretch stretch) {
+        return EventRule.CRASHES.stream()
+                .flatMap(kind ->
+                        stretch
+                                .faults(fault ->
+                                        fault.kind().equals(kind) && EventRule.hitsOne(fault))
+                                .stream())
+                .toList();
+    }
+}

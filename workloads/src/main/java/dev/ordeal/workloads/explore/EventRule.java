@@ -1,0 +1,143 @@
+package dev.ordeal.workloads.explore;
+
+import dev.ordeal.nemesis.fault.CallFault;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.virtual.world.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// One fault at one kind of event, which can strike again and again.
+///
+/// @param isBrief whether a crashed node restarts at once
+/// @param hitsAnyNode whether the fault hits a drawn node, and not the one at the event
+record EventRule(
+        Stretch stretch,
+        String event,
+        Fault fault,
+        Side side,
+        boolean isBrief,
+        boolean hitsAnyNode) {
+    enum Side {
+        BEFORE,
+        AFTER,
+        SOON_AFTER
+    }
+
+    static final List<String> CRASHES = List.of("power", "power", "kill");
+
+    /// Crashes are most frequent, because the exact place matters most for them.
+    static final List<String> ANY_KIND =
+            List.of(
+                    "power",
+                    "power",
+                    "power",
+                    "power",
+                    "kill",
+                    "kill",
+                    "partition",
+                    "partition",
+                    "partition",
+                    "pause",
+                    "swizzle",
+                    "fail",
+                    "fail",
+                    "hold");
+
+    /// Empty if none of these kinds of fault fits the event.
+    static Optional<EventRule> drawn(Stretch stretch, String event, List<String> kinds) {
+        Dice dice = stretch.dice();
+        List<List<Fault>> choices =
+                kinds.stream()
+                        .map(kind ->
+                                stretch.faults(
+                                        fault -> fault.kind().equals(kind) && fits(fault, event)))
+                        .filter(variants -> !variants.isEmpty())
+                        .toList();
+        if (choices.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Fault> variants = dice.oneOf(choices);
+        List<Fault> ofOne = variants.stream().filter(EventRule::hitsOne).toList();
+        Fault fault = dice.oneOf(!ofOne.isEmpty() && dice.percent(40) ? ofOne : variants);
+        if (fault instanceof CallFault) {
+            return Optional.of(new EventRule(stretch, event, fault, Side.BEFORE, false, false));
+        }
+        List<Side> sides =
+                EventCatalog.isOfDisk(event)
+                        ? List.of(Side.BEFORE, Side.BEFORE, Side.AFTER, Side.AFTER, Side.SOON_AFTER)
+                        : List.of(
+                                Side.BEFORE,
+                                Side.AFTER,
+                                Side.AFTER,
+                                Side.SOON_AFTER,
+                                Side.SOON_AFTER);
+        return Optional.of(
+                new EventRule(
+                        stretch,
+                        event,
+                        fault,
+                        dice.oneOf(sides),
+                        isCrash(fault) && dice.percent(65),
+                        dice.percent(12)));
+    }
+
+    /// The node at the event takes the place of a leader.
+    private static boolean fits(Fault fault, String event) {
+        return !fault.aimsAtTheLeader()
+                && (fault != CallFault.FAIL || EventCatalog.writesOrSyncs(event))
+                && (fault != CallFault.HOLD || Event.isMessage(event));
+    }
+
+    static boolean hitsOne(Fault fault) {
+        return fault.variant().split(":", 2)[0].equals("one");
+    }
+
+    static boolean isCrash(Fault fault) {
+        return CRASHES.contains(fault.kind());
+    }
+
+    /// A strike at the nth such event from a time on.
+    Strike strike(long atNanos, int nth) {
+        Dice dice = stretch.dice();
+        Trigger trigger = new Trigger(event, nth, side != Side.BEFORE);
+        if (side == Side.SOON_AFTER) {
+            trigger =
+                    trigger.delayed(
+                            dice.logBetween(
+                                    stretch.roundTripNanos() / 8 + 1,
+                                    6 * stretch.roundTripNanos()));
+        }
+        Strike strike = stretch.strike(atNanos, duration(), fault).triggeredBy(trigger);
+        return hitsAnyNode
+                ? fault.aim(stretch.spec().services().nodes(), Optional.empty(), dice.random())
+                        .map(course -> strike.resolved(atNanos, course))
+                        .orElse(strike)
+                : strike;
+    }
+
+    /// The first waits from the beginning of the stretch, and the others from any time.
+    List<Strike> strikes(long count) {
+        List<Strike> strikes = new ArrayList<>(List.of(strike(stretch.fromNanos(), 1)));
+        while (strikes.size() < count) {
+            strikes.add(strike(stretch.anyTime(), (int) stretch.dice().logBetween(1, 3)));
+        }
+        return strikes;
+    }
+
+    private long duration() {
+        Dice dice = stretch.dice();
+        if (isBrief) {
+            return Stretch.MILLI;
+        }
+        if (fault == CallFault.STARVE) {
+            return dice.logBetween(Stretch.MILLI, 2_000 * Stretch.MILLI);
+        }
+        if (fault == CallFault.HOLD) {
+            return stretch.anyDuration() * dice.logBetween(1, 3);
+        }
+        return isCrash(fault) ? stretch.anyDuration() : stretch.noticeable();
+    }
+}
