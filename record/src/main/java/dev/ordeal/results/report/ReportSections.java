@@ -31,6 +31,11 @@ final class ReportSections {
                     new Ours("evidence", "The evidence", false, ReportSections::evidence),
                     new Ours("story", "How it came to that", false, ReportSections::story),
                     new Ours(
+                            "inevitable",
+                            "When it became inevitable",
+                            false,
+                            ReportSections::inevitability),
+                    new Ours(
                             "messages",
                             "Messages around the evidence",
                             false,
@@ -88,6 +93,18 @@ final class ReportSections {
                         .sorted(Comparator.comparingInt(i -> rank(findings.get(i))))
                         .toList();
         return shown.isEmpty() ? Optional.empty() : Optional.of(shown);
+    }
+
+    private static Optional<?> inevitability(ReportedRun run) {
+        return run.inevitability()
+                .map(found ->
+                        Map.of(
+                                "sentence",
+                                found.sentence(),
+                                "moments",
+                                found.moments(),
+                                "events",
+                                found.events()));
     }
 
     private static int rank(Finding finding) {

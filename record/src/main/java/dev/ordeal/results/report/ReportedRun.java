@@ -9,6 +9,7 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RecordedMessages;
 import dev.ordeal.results.record.RunDirectory;
@@ -132,6 +133,13 @@ public final class ReportedRun {
         String node = history.size() == 0 ? null : history.operation(0).node();
         return facts().flatMap(RunFacts::commandForProcesses)
                 .filter(command -> node == null || node.matches("n\\d+"));
+    }
+
+    /// Empty unless a search has found this violation.
+    Optional<Inevitability> inevitability() {
+        return logs == null || violation == null
+                ? Optional.empty()
+                : Inevitability.read(logs.directory());
     }
 
     RecordedMessages messages() {
