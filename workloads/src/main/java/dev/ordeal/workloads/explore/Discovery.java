@@ -4,4 +4,5 @@ package dev.ordeal.workloads.explore;
 ///
 /// @param index of the try
 /// @param run the directory of its record, with the shrunk `plan.json`
-public record Discovery(int index, String cause, String sentence, String run) {}
+/// @param cpuSeconds what the command had used on this machine when the try was judged
+public record Discovery(int index, String cause, String sentence, String run, long cpuSeconds) {}

@@ -8,6 +8,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Attempt;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.ProcessorTime;
 import dev.ordeal.workloads.session.Session;
 import java.time.Duration;
 import java.util.Iterator;
@@ -158,8 +159,10 @@ public final class Exploration {
     /// @return whether the search goes on
     private boolean investigate(Observation seen) throws InterruptedException {
         int index = search.tries();
+        long cpuSeconds = Math.round(ProcessorTime.used().seconds());
         listener.note(
-                "try %s: found, shrinking and repeating it: %s".formatted(index, seen.sentence()));
+                "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
+                        .formatted(index, cpuSeconds, seen.sentence()));
         Inquest inquest = new Inquest(tries, listener, () -> isInterrupted);
         Inquest.Result result =
                 inquest.hold(search.plan(index), search.planner.nodeCounts(), index).orElse(null);
@@ -173,7 +176,8 @@ public final class Exploration {
                         index,
                         seen.cause(),
                         Summary.of(result.judged().judgement()).sentence(),
-                        result.run().path().toString()));
+                        result.run().path().toString(),
+                        cpuSeconds));
         return listener.found(result.plan(), result.run(), result.judged());
     }
 

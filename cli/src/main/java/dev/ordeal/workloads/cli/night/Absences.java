@@ -48,7 +48,8 @@ record Absences(List<Night> earlier, Night tonight) {
     }
 
     private static boolean onNodes(Night.Campaign campaign) {
-        return campaign.kind().equals(Campaign.Kind.RUN.key());
+        return List.of(Campaign.Kind.RUN.key(), Campaign.Kind.EXPLORE.key())
+                .contains(campaign.kind());
     }
 
     private static Optional<Night.Campaign> campaign(Night night, Sightings missed) {

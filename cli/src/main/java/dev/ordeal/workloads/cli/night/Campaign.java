@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.cli.night;
 
 import dev.ordeal.results.record.RecordException;
+import dev.ordeal.workloads.cli.run.ExploreCommand;
 import dev.ordeal.workloads.cli.run.Plans;
 import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.terminal.Choices;
@@ -49,6 +50,7 @@ record Campaign(
     enum Kind {
         SIM,
         RUN,
+        EXPLORE,
         /// Folders or files with plans whose runs must be valid.
         PLANS,
         /// The scoreboard of planted bugs, on a kind of cluster.
@@ -84,6 +86,7 @@ record Campaign(
                         LiveClusters.requireFaults(run(arguments).spec());
                     }
                 }
+                case EXPLORE -> combinations().forEach(arguments -> explore(arguments).space(1));
                 case PLANS -> requirePlans();
                 case SCOREBOARD, BOARD -> {
                     BugSearch unused = search(Path.of(""), ordeal.getOut());
@@ -102,6 +105,7 @@ record Campaign(
         for (String option : options.keySet()) {
             if (command.getCommandSpec().findOption("--" + option) == null
                     || (kind == Kind.SIM && !OF_SEEDS.contains(option))
+                    || (kind == Kind.EXPLORE && ExploreCommand.OF_EXTENT.contains("--" + option))
                     || (kind == Kind.RUN && RunCommand.OF_SEEDS.contains("--" + option))) {
                 throw new WrongArgument(
                         "the campaign \"%s\" has the key %s, which is no option of ordeal %s for a suite",
@@ -150,6 +154,12 @@ record Campaign(
         RunCommand run = new RunCommand();
         parse(new CommandLine(run), arguments);
         return run;
+    }
+
+    static ExploreCommand explore(List<String> arguments) {
+        ExploreCommand explore = new ExploreCommand();
+        parse(new CommandLine(explore), arguments);
+        return explore;
     }
 
     private static void parse(CommandLine command, List<String> arguments) {

@@ -18,6 +18,7 @@ final class NightRun {
     private final Ledger ledger;
     private final SimulatedRuns simulated;
     private final RecordedRuns recorded;
+    private final ExploredRuns explored;
     private final BoardSearch boards;
 
     NightRun(Suite suite, Path results, PrintWriter out, Progress begun, long firstSeed) {
@@ -28,6 +29,7 @@ final class NightRun {
         this.ledger = new Ledger(begun, violations, results);
         this.simulated = new SimulatedRuns(violations, results);
         this.recorded = new RecordedRuns(violations, results, out);
+        this.explored = new ExploredRuns(violations, results, out);
         this.boards = new BoardSearch(violations, results, out);
     }
 
@@ -49,6 +51,7 @@ final class NightRun {
             case SIM -> simulated.search(turn);
             case PLANS -> simulated.replay(turn);
             case RUN -> recorded.search(turn);
+            case EXPLORE -> explored.search(turn);
             case SCOREBOARD, BOARD -> boards.search(turn);
         }
         return turn.counts();

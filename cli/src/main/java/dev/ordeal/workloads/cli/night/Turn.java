@@ -55,7 +55,11 @@ final class Turn {
     }
 
     void count(ExitCode result) {
-        verdicts.merge(result, 1L, Long::sum);
+        count(result, 1);
+    }
+
+    void count(ExitCode result, long runs) {
+        verdicts.merge(result, runs, Long::sum);
     }
 
     void count(String event, long times) {
