@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             JudgeBench.class,
             UndecidedBench.class,
             SimBench.class,
+            VirtualBench.class,
             WorkBench.class
         })
 public final class BenchCommand {}
