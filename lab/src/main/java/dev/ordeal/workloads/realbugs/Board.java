@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.realbugs;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -10,20 +12,31 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The latest result for each real bug. It is saved as JSON, and printed as a page in Markdown.
 ///
 /// @param machine the description of the machine of the latest results
 /// @param results the results, in the order of [RealBugs]
-public record Board(String machine, List<Result> results) {
+/// @param explored those of the [ExploredBug]s that were run
+public record Board(
+        String machine,
+        List<Result> results,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<ExploredResult> explored) {
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     public Board {
         results = List.copyOf(results);
+        explored = List.copyOf(explored);
+    }
+
+    public Board(String machine, List<Result> results) {
+        this(machine, results, List.of());
     }
 
     /// Reads a saved board. If there is no file, the board is empty.
@@ -34,7 +47,8 @@ public record Board(String machine, List<Result> results) {
             return new Board(machine, List.of());
         }
         try {
-            return new Board(machine, JSON.readValue(file.toFile(), Board.class).results());
+            Board saved = JSON.readValue(file.toFile(), Board.class);
+            return new Board(machine, saved.results, saved.explored);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
                     file + " is not a board of real bugs: " + e.getOriginalMessage(), e);
@@ -56,7 +70,22 @@ public record Board(String machine, List<Result> results) {
                 before.ifPresent(all::add);
             }
         }
-        return new Board(machine, all);
+        return new Board(machine, all, explored);
+    }
+
+    /// The same for a bug that is explored.
+    public Board withExplored(ExploredResult newer) {
+        Map<String, ExploredResult> byBug = new TreeMap<>();
+        explored.forEach(result -> byBug.put(result.bug(), result));
+        byBug.merge(
+                newer.bug(),
+                newer,
+                (before, now) ->
+                        new ExploredResult(
+                                now.bug(),
+                                now.faulty().isEmpty() ? before.faulty() : now.faulty(),
+                                now.control() == null ? before.control() : now.control()));
+        return new Board(machine, results, List.copyOf(byBug.values()));
     }
 
     Optional<Result> of(RealBug bug) {
@@ -83,6 +112,7 @@ public record Board(String machine, List<Result> results) {
             of(bug).ifPresent(result -> page.append(row(bug, result)));
         }
         page.append("\nLast run on ").append(machine).append(".\n");
+        page.append(ExploredResult.section(explored));
         page.append(HtmlPage.resource(Board.class, "own-finds.md"));
         for (RealBug bug : RealBugs.ALL) {
             of(bug).ifPresent(result -> page.append(details(bug, result)));

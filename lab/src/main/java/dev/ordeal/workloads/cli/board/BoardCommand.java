@@ -4,7 +4,11 @@ import dev.ordeal.workloads.cli.bench.Machine;
 import dev.ordeal.workloads.cli.night.BugSearch;
 import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.Durations;
+import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.realbugs.Board;
+import dev.ordeal.workloads.realbugs.ExploredBug;
+import dev.ordeal.workloads.realbugs.ExploredHunt;
+import dev.ordeal.workloads.realbugs.ExploredResult;
 import dev.ordeal.workloads.realbugs.RealBug;
 import dev.ordeal.workloads.realbugs.RealBugHunt;
 import dev.ordeal.workloads.realbugs.RealBugs;
@@ -22,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -54,7 +59,8 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
             names = "--rows",
             paramLabel = "ID",
             split = ",",
-            description = "Only these bugs. An unknown ID prints all IDs. Default: all.")
+            description =
+                    "Only these bugs. An unknown ID prints all IDs. Default: all but those for ordeal explore.")
     private List<String> only = List.of();
 
     @Option(
@@ -112,6 +118,14 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
                     "The file for the page. The JSON is saved beside it. Default: real-bugs.md in the directory --results.")
     private Path page;
 
+    @Option(
+            names = "--programs",
+            paramLabel = "DIR",
+            defaultValue = "programs",
+            description =
+                    "Has old versions that are not on the PATH, as in DIR/etcd-3.4.16/bin. Default: ${DEFAULT-VALUE}.")
+    private Path programs;
+
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         Searches searches = new Searches();
@@ -125,17 +139,27 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
                 now.add(done.take().get());
             }
         }
+        List<ExploredResult> explored = new ArrayList<>();
+        for (ExploredBug bug : ExploredBug.ALL) {
+            if (only.contains(bug.id())) {
+                explored.add(searches.explore(bug));
+            }
+        }
         PrintWriter out = command.commandLine().getOut();
         out.println("saved: " + searches.file);
-        if (now.stream().anyMatch(Result::alarm)) {
+        if (now.stream().anyMatch(Result::alarm)
+                || explored.stream().anyMatch(ExploredResult::alarm)) {
             return 1;
         }
         if (hunts == 0) {
             return 0;
         }
-        long found = now.stream().filter(Result::found).count();
-        out.println("%s of %s bugs found".formatted(found, now.size()));
-        return found == now.size() ? 0 : 2;
+        long found =
+                now.stream().filter(Result::found).count()
+                        + explored.stream().filter(ExploredResult::found).count();
+        int hunted = now.size() + explored.size();
+        out.println("%s of %s bugs found".formatted(found, hunted));
+        return found == hunted ? 0 : 2;
     }
 
     @Override
@@ -152,6 +176,9 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
     /// The same search for one bug at a time.
     @Override
     public BugSearch inParts() throws IOException {
+        WrongArgument.when(
+                ExploredBug.ALL.stream().anyMatch(bug -> only.contains(bug.id())),
+                "in a suite, a row for ordeal explore is a campaign of the kind explore");
         return new Searches();
     }
 
@@ -162,7 +189,12 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
         private Board board;
 
         Searches() throws IOException {
-            Choices rows = new Choices(() -> RealBugs.ALL.stream().map(RealBug::id).toList());
+            Choices rows =
+                    new Choices(() ->
+                            Stream.concat(
+                                            RealBugs.ALL.stream().map(RealBug::id),
+                                            ExploredBug.ALL.stream().map(ExploredBug::id))
+                                    .toList());
             only.forEach(id -> rows.require("row", id));
             board = earlier(json);
         }
@@ -205,11 +237,35 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
             return result;
         }
 
+        ExploredResult explore(ExploredBug bug) throws IOException {
+            ExploredResult result;
+            try {
+                result =
+                        new ExploredHunt(
+                                        command.root().userObject().getClass(),
+                                        hunts,
+                                        budget,
+                                        quiet,
+                                        results,
+                                        programs)
+                                .run(bug, seed);
+            } catch (IOException e) {
+                save(bug.id(), "not run: " + e.getMessage(), board);
+                return new ExploredResult(bug.id(), List.of(), null);
+            }
+            save(bug.id(), result.summary(), board.withExplored(result));
+            return result;
+        }
+
         private synchronized void save(Result result) throws IOException {
+            save(result.bug(), result.summary(), board.with(result));
+        }
+
+        private void save(String bug, String summary, Board newer) throws IOException {
             PrintWriter out = command.commandLine().getOut();
-            out.printf("%-26s %s%n", result.bug(), result.summary());
+            out.printf("%-26s %s%n", bug, summary);
             out.flush();
-            board = board.with(result);
+            board = newer;
             Files.createDirectories(file.toAbsolutePath().getParent());
             board.write(json);
             Files.writeString(file, board.page());

@@ -1,0 +1,104 @@
+package dev.ordeal.workloads.realbugs;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A real bug that `ordeal explore` is to find without being told where.
+///
+/// @param thread the URL of its report
+/// @param symptom a regular expression for the [cause][dev.ordeal.workloads.explore.Discovery#cause] of its violation, because a version can have several bugs
+/// @param control a version without it; null: none is known
+public record ExploredBug(
+        String id,
+        String what,
+        String thread,
+        String workload,
+        String symptom,
+        Release faulty,
+        @Nullable Release control) {
+    /// A version of a system.
+    public record Release(String system, String version) {
+        @Override
+        public String toString() {
+            return system + " " + version;
+        }
+    }
+
+    private static final String ETCD = "https://github.com/etcd-io/etcd/issues/";
+    private static final String ZOOKEEPER = "https://issues.apache.org/jira/browse/ZOOKEEPER-";
+
+    public static final List<ExploredBug> ALL =
+            List.of(
+                    new ExploredBug(
+                            "etcd-20418",
+                            "a deposed leader answers a stale read",
+                            ETCD + "20418",
+                            "register",
+                            "stale read",
+                            etcd("3.4.23"),
+                            etcd("3.4.16")),
+                    new ExploredBug(
+                            "etcd-14370",
+                            "a single node answers before its fsync",
+                            ETCD + "14370",
+                            "register",
+                            "linearizable",
+                            etcd("3.4.16"),
+                            etcd("3.4.23")),
+                    new ExploredBug(
+                            "etcd-10219",
+                            "no start after a crash while a snapshot is received",
+                            ETCD + "10219",
+                            "register",
+                            "out of range",
+                            etcd("3.4.7"),
+                            etcd("3.4.9")),
+                    new ExploredBug(
+                            "etcd-17780",
+                            "the revision goes back after a crash in a compaction",
+                            ETCD + "17780",
+                            "register",
+                            "version|revision",
+                            etcd("3.4.23"),
+                            null),
+                    new ExploredBug(
+                            "zookeeper-4925-untold",
+                            "a server that was behind lacks acknowledged writes",
+                            ZOOKEEPER + "4925",
+                            "set",
+                            "^set",
+                            zooKeeper("3.9.3"),
+                            zooKeeper("3.9.4")),
+                    new ExploredBug(
+                            "zookeeper-4785",
+                            "a follower takes a new epoch before its entries",
+                            ZOOKEEPER + "4785",
+                            "set",
+                            "^set",
+                            zooKeeper("3.9.1"),
+                            zooKeeper("3.9.4")),
+                    new ExploredBug(
+                            "zookeeper-4269",
+                            "no start after a crash between two files of epochs",
+                            ZOOKEEPER + "4269",
+                            "register",
+                            "epoch",
+                            zooKeeper("3.6.2"),
+                            zooKeeper("3.6.3")),
+                    new ExploredBug(
+                            "redis-9678",
+                            "with I/O threads, an answer before the fsync",
+                            "https://github.com/redis/redis/pull/9678",
+                            "register",
+                            "linearizable",
+                            new Release("redis", "6.2.6"),
+                            new Release("redis", "7.0.0")));
+
+    private static Release etcd(String version) {
+        return new Release("etcd", version);
+    }
+
+    private static Release zooKeeper(String version) {
+        return new Release("zookeeper", version);
+    }
+}

@@ -1,0 +1,88 @@
+package dev.ordeal.workloads.realbugs;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What `ordeal explore` has found in both versions of an [ExploredBug].
+///
+/// @param faulty a search for each seed
+/// @param control null: not run
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ExploredResult(String bug, List<Hunt> faulty, @Nullable Hunt control) {
+    /// One search.
+    ///
+    /// @param cpuSeconds until the symptom showed, or else until the end
+    /// @param others the causes of other violations
+    public record Hunt(long seed, boolean found, long cpuSeconds, int tries, List<String> others) {
+        String text() {
+            return found ? cpuSeconds + " s" : "not in " + cpuSeconds + " s";
+        }
+    }
+
+    /// Whether most seeds have found it.
+    public boolean found() {
+        return 2 * faulty.stream().filter(Hunt::found).count() > faulty.size();
+    }
+
+    public boolean alarm() {
+        return control != null && control.found;
+    }
+
+    public String summary() {
+        return "found after: " + faultyText() + "; control: " + controlText();
+    }
+
+    private String faultyText() {
+        return faulty.isEmpty()
+                ? "not run"
+                : faulty.stream().map(Hunt::text).collect(Collectors.joining(", "));
+    }
+
+    private String controlText() {
+        return control == null ? "not run" : (control.found ? "ALARM after " : "") + control.text();
+    }
+
+    /// The section of the page.
+    static String section(List<ExploredResult> results) {
+        StringBuilder page =
+                new StringBuilder(
+"""
+
+## Found without being told
+
+For these rows the only command is [`ordeal explore WORKLOAD --system …`](explore.md). The figures are seconds of CPU until the bug showed, one for each seed.
+They run only if `--rows` names them. Old versions of etcd and Redis must be on the `PATH`, or in `DIR/etcd-3.4.16/bin` with `--programs DIR`; conda-forge has them.
+
+| row | what breaks | version | found after | control | found there | other violations |
+|---|---|---|---|---|---|---|
+""");
+        for (ExploredBug bug : ExploredBug.ALL) {
+            ExploredResult result =
+                    results.stream()
+                            .filter(known -> known.bug.equals(bug.id()))
+                            .findFirst()
+                            .orElse(new ExploredResult(bug.id(), List.of(), null));
+            long others =
+                    Stream.concat(result.faulty.stream(), Stream.ofNullable(result.control))
+                            .flatMap(hunt -> hunt.others.stream())
+                            .distinct()
+                            .count();
+            page.append(
+                    "| [%s](%s) | %s | %s | %s | %s | %s | %s |\n"
+                            .formatted(
+                                    bug.id(),
+                                    bug.thread(),
+                                    bug.what(),
+                                    bug.faulty(),
+                                    result.faultyText(),
+                                    Objects.toString(bug.control(), "–"),
+                                    bug.control() == null ? "–" : result.controlText(),
+                                    others));
+        }
+        return page.toString();
+    }
+}
