@@ -38,10 +38,6 @@ public record LogInvariant(String name, Rule rule, Pattern pattern) {
         }
     }
 
-    public static LogInvariant oneValue(String name, String pattern) {
-        return new LogInvariant(name, Rule.ONE_VALUE, Pattern.compile(pattern));
-    }
-
     public Optional<Match> find(NodeId node, String line) {
         Matcher found = pattern.matcher(line);
         if (!found.find()) {

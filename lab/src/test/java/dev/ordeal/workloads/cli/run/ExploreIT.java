@@ -1,0 +1,118 @@
+package dev.ordeal.workloads.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.ordeal.results.record.Folders;
+import dev.ordeal.virtual.kernel.Requirements;
+import dev.ordeal.workloads.cli.Main;
+import dev.ordeal.workloads.explore.ExploredStore;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `ordeal explore`, as a user types it.
+@Timeout(600)
+final class ExploreIT {
+    private static final String CORRECT = "settings: {SAVE: [rename]}";
+    private static final String WITH_BUG = "settings: {SAVE: [rename, in-place]}";
+
+    private final StringWriter out = new StringWriter();
+    @TempDir private Path directory;
+
+    @BeforeEach
+    void onLinux() {
+        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+    }
+
+    private void ordeal(int exitCode, String command) {
+        PrintWriter writer = new PrintWriter(out, true);
+        String[] words =
+                (command + " --results DIR/results")
+                        .replace("DIR", directory.toString())
+                        .split(" ", -1);
+        assertThat(Main.commandLine().setOut(writer).setErr(writer).execute(words))
+                .as("%s", out)
+                .isEqualTo(exitCode);
+    }
+
+    private void explore(int exitCode, String options) {
+        ordeal(exitCode, "explore register --system DIR/ordeal.yaml --rate 20 --seed 1 " + options);
+    }
+
+    @Test
+    void findsShrinksAndExplainsABugAndThenTestsItsFix() throws IOException {
+        ExploredStore.in(directory, WITH_BUG);
+        explore(1, "--tries 200");
+        Path run = directory.resolve("results/latest").toRealPath();
+
+        assertThat(out.toString()).contains("It became ", "to test a fix: ");
+        assertThat(run.resolve("report.html")).content().contains("When it became inevitable");
+        assertThat(Plans.read(run.resolve("plan.json")).plan().strikes()).hasSizeBetween(1, 3);
+        ordeal(1, "replay " + run.resolve("plan.json"));
+        assertThat(directory.resolve("results/latest/history.jsonl"))
+                .hasSameBinaryContentAs(run.resolve("history.jsonl"));
+
+        ExploredStore.in(directory, "environment: {SAVE: rename}");
+        explore(0, "--tries 12 --around " + run);
+    }
+
+    @Test
+    void aResumedSearchMakesTheTriesOfAnUnbrokenOne() throws IOException {
+        ExploredStore.in(directory, CORRECT);
+        explore(0, "--tries 14");
+        Path journal =
+                Folders.list(directory.resolve("results/searches"))
+                        .getFirst()
+                        .resolve("tries.jsonl");
+        String unbroken = Files.readString(journal);
+        Files.writeString(journal, unbroken.substring(0, unbroken.length() * 2 / 3));
+
+        explore(0, "--tries 14 --resume");
+
+        assertThat(journal).hasContent(unbroken);
+        assertThat(out.toString())
+                .contains("Reached: a node called fsync", "VALID: no violation in 14 tries");
+        assertThat(directory.resolve("results/runs")).doesNotExist();
+    }
+
+    @Test
+    void shardsAreMerged() throws IOException {
+        ExploredStore.in(directory, CORRECT);
+        explore(0, "--tries 8 --shard 1/2");
+        ordeal(2, "merge");
+        explore(0, "--tries 8 --shard 2/2");
+        ordeal(0, "merge");
+
+        assertThat(out.toString()).endsWith("VALID: no violation in 16 tries\n");
+    }
+
+    @Test
+    void aNightReportsAFindingWithItsPlan() throws IOException {
+        Path system = ExploredStore.in(directory, "settings: {SAVE: [in-place]}");
+        Files.writeString(
+                directory.resolve("suite.yaml"),
+                "budget: 8m\ncampaigns: {search: {explore: register, system: %s, rate: 20, faults: power, runs: 15}}\n"
+                        .formatted(system));
+
+        ordeal(1, "nightly DIR/suite.yaml --date 2027-01-01");
+
+        ordeal(1, "replay " + Folders.list(directory.resolve("results/plans")).getFirst());
+    }
+
+    @Test
+    void theBenchmarkHasItsRows() throws IOException {
+        ExploredStore.in(directory, CORRECT);
+
+        ordeal(0, "bench virtual register --system DIR/ordeal.yaml --time 1s --runs 2");
+
+        assertThat(out.toString())
+                .containsPattern("a try without a record +2 +\\d+\\.\\d\\d +\\d+ %");
+    }
+}

@@ -1,0 +1,154 @@
+package dev.ordeal.workloads.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SearchTest {
+    @TempDir private Path directory;
+
+    private static Search search(RunSpec calm, Set<Space.Part> fixed) {
+        return new Search(new Space(calm.with(Tolerance.faults(calm)), fixed, null, null, null));
+    }
+
+    private static void learn(Search search) {
+        Map<String, Long> seen =
+                new TreeMap<>(
+                        Map.of(
+                                "event fsync wal",
+                                5L,
+                                "start rename wal",
+                                Behaviours.NO_TIME,
+                                "event send " + search.tries() + " <8",
+                                2_100_000_000L));
+        search.learn(
+                search.lesson(new Observation(ExitCode.VALID, "", "", 1, 1_000_000_000, seen)));
+    }
+
+    @Test
+    void aTryIsTheSameWheneverInItsGenerationItIsDrawn() {
+        Search oneByOne = search(ExploredStore.spec("etcd", 5), Set.of());
+        Search allAtOnce = search(ExploredStore.spec("etcd", 5), Set.of());
+        Set<String> kinds = new HashSet<>();
+        while (oneByOne.tries() < 50) {
+            for (Scenario plan :
+                    IntStream.range(allAtOnce.tries(), allAtOnce.generationEnd())
+                            .mapToObj(allAtOnce::plan)
+                            .toList()) {
+                assertThat(oneByOne.plan(oneByOne.tries()))
+                        .isEqualTo(plan)
+                        .isEqualTo(PlanJson.read(PlanJson.write(plan)));
+                plan.plan().strikes().forEach(strike -> kinds.add(strike.fault().kind()));
+                learn(oneByOne);
+                learn(allAtOnce);
+            }
+        }
+        assertThat(kinds)
+                .contains(
+                        "partition", "swizzle", "kill", "pause", "power", "starve", "hold", "chore")
+                .doesNotContain("clock");
+    }
+
+    @Test
+    void whatTheUserGivesIsNotDrawn() {
+        RunSpec given = ExploredStore.spec("etcd", 3);
+        Search search = search(given, EnumSet.allOf(Space.Part.class));
+        for (; search.tries() < 30; learn(search)) {
+            assertThat(search.plan(search.tries()).spec())
+                    .usingRecursiveComparison()
+                    .ignoringFields("seed", "faults", "options")
+                    .isEqualTo(given);
+        }
+    }
+
+    private List<String> borne(String tolerates) throws IOException {
+        return Tolerance.faults(
+                        ExploredStore.spec(ExploredStore.in(directory, tolerates).toString(), 1))
+                .stream()
+                .map(Fault::text)
+                .toList();
+    }
+
+    @Test
+    void faultsStayWithinWhatTheSystemBears() throws IOException {
+        assertThat(borne(""))
+                .contains("kill one", "power all", "fail call")
+                .doesNotContain("disk full", "clock jump");
+        assertThat(borne("tolerates: {kill: no, 'disk:full': true}"))
+                .contains("disk full", "pause one")
+                .doesNotContain("kill one", "power all", "fail call");
+        assertThat(borne("tolerates: {'kill:all': false}"))
+                .contains("power one")
+                .doesNotContain("kill all", "power all");
+    }
+
+    @Test
+    void mistakesInTheDescriptionComeAllAtOnce() throws IOException {
+        Path file =
+                ExploredStore.in(
+                        directory,
+                        "tolerates: {fire: true}",
+                        "invariants: {a: {one_value: 'term'}, b: {never_falls: '('}}",
+                        "environment: {X: '{setting:Y}'}");
+
+        assertThatThrownBy(() -> Systems.named(file.toString()))
+                .isInstanceOfSatisfying(
+                        InvalidSystemException.class,
+                        invalid ->
+                                assertThat(String.join("\n", invalid.problems()))
+                                        .contains(
+                                                "no fault \"fire\"",
+                                                "needs a group",
+                                                "Unclosed group",
+                                                "no setting Y"));
+    }
+
+    private static ExitCode verdict(int valid, String causeOfOneMore, boolean isExpectedSeen) {
+        Reach reach =
+                new Reach(
+                        List.of(1),
+                        1,
+                        new TreeMap<>(),
+                        new TreeMap<>(Map.of("kill", true)),
+                        new TreeMap<>(Map.of("a snapshot", isExpectedSeen)),
+                        new TreeMap<>());
+        return new SearchSummary(
+                        Map.of(ExitCode.VALID, valid, ExitCode.UNDECIDED, 1),
+                        1,
+                        List.of(1),
+                        reach,
+                        List.of(new SearchSummary.Doubt(causeOfOneMore, "", 1, "")),
+                        List.of())
+                .exitCode();
+    }
+
+    @Test
+    void greenMustBeEarned() {
+        assertThat(verdict(100, Observation.TOO_HARSH, true)).isEqualTo(ExitCode.VALID);
+        assertThat(
+                        List.of(
+                                verdict(2, Observation.TOO_HARSH, true),
+                                verdict(100, Observation.TOO_HARSH, false),
+                                verdict(100, Observation.OPEN + "n1 does not serve", true),
+                                verdict(100, SearchSummary.NOT_REPEATED + "stale read", true)))
+                .containsOnly(ExitCode.UNDECIDED);
+    }
+}

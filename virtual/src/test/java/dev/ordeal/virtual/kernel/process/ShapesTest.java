@@ -1,0 +1,43 @@
+package dev.ordeal.virtual.kernel.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class ShapesTest {
+    @Test
+    void namesOfFilesLoseTheirNumbers() {
+        assertThat(
+                        Stream.of(
+                                        "/d/0000000000000a-00ff.wal",
+                                        "log.1000000a1",
+                                        "seg12.tmp",
+                                        "/d/db",
+                                        "a b")
+                                .map(Shapes::ofPath))
+                .containsExactly("#-#.wal", "log.#", "seg#.tmp", "db", "a_b");
+    }
+
+    @Test
+    void linesLoseTimesNodesAndNumbers() {
+        assertThat(
+                        Shapes.ofLine(
+                                "2027-01-15 08:00:01.5 I | raft: 8e9e05c5 became leader at term 12"))
+                .isEqualTo(
+                        Shapes.ofLine(
+                                "2027-01-15 09:10:11.7 I | raft: deadbeef became leader at term 3"))
+                .isEqualTo("raft became leader at term");
+    }
+
+    @Test
+    void messagesAreKnownByTheirTagsOrFirstWords() {
+        assertThat(Shapes.ofMessage(new byte[] {2, 0, 0, 0, 1, 77, -3, 0, 9}, 52))
+                .isEqualTo("20001..0 <64");
+        assertThat(
+                        Shapes.ofMessage(
+                                "GET /keys/k17 HTTP/1.1\r\n".getBytes(StandardCharsets.UTF_8), 100))
+                .isEqualTo("GET keys HTTP <128");
+    }
+}
