@@ -13,9 +13,11 @@ import dev.ordeal.node.raft.Persisted;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Shows the effect of each planted bug in the disk, compared with a correct disk.
+@Tag("landing")
 class DiskBugsTest {
     private static final NodeId CANDIDATE = new NodeId("n2");
     private static final List<Entry> PROMISED =

@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /// Tests that a truncated or damaged record is never valid, and that damage to a valid record never causes a violation.
+@Tag("landing")
 final class DamagedRecordsTest {
     @TempDir static Path folder;
     private static Path valid;

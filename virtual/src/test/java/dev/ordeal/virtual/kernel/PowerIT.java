@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What a loss of power leaves of the files of a program.
-@Tag("smoke")
+@Tag("landing")
 @Timeout(120)
 final class PowerIT {
     private static final int PAGE = 4096;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// How processes of a simulated machine work, stop and end.
-@Tag("smoke")
+@Tag("landing")
 @Timeout(120)
 final class ProcessesIT {
     @TempDir private Path folder;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sockets between two simulated machines, which [AsRealIT] cannot compare with real ones.
-@Tag("smoke")
+@Tag("landing")
 @Timeout(120)
 final class SocketsIT {
     private final SimulatedMachines machines;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What a strict disk leaves, and what it answers while it fails. Each test begins with the synced files `a/state` and `b/log`.
-@Tag("smoke")
+@Tag("landing")
 final class StrictDiskIT {
     @TempDir private Path directory;
     private SimulatedMachines machines;

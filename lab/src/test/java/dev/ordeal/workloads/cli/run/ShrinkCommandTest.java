@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests `./ordeal shrink`, and that `./ordeal replay` repeats its result.
+@Tag("landing")
 final class ShrinkCommandTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
