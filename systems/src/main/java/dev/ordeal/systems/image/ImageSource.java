@@ -28,7 +28,7 @@ public record ImageSource(String name, String service, @Nullable Build build) {
     }
 
     /// Equal for services that share their image.
-    String key() {
+    public String key() {
         return build == null ? name : build.toString();
     }
 }

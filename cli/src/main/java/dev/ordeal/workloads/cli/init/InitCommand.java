@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,8 +49,18 @@ public final class InitCommand extends OrdealCommand {
                     "Also write a server to test: a small replicated store with a bug. It is in Java if the client is, otherwise in Python.")
     private boolean example;
 
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description =
+                    "Describe the application of this compose file, for virtual time. It needs no client program.")
+    private @Nullable Path compose;
+
     @Override
     public Integer call() throws IOException {
+        if (compose != null) {
+            return fromCompose(compose);
+        }
         boolean isJava = language.equals("java");
         String server = isJava ? "\"{java}\", Server.java" : "python3, server.py";
         String start =
@@ -65,14 +76,7 @@ public final class InitCommand extends OrdealCommand {
             String source = (isJava ? "java/" : "python/") + file(server);
             files.put(folder.resolve(file(server)), resource(source));
         }
-        String exists =
-                "%s exists, and init overwrites no file: remove it, or name another directory";
-        files.keySet().forEach(file -> WrongArgument.when(Files.exists(file), exists, file));
-        Files.createDirectories(folder);
-        for (Map.Entry<Path, String> file : files.entrySet()) {
-            Files.writeString(file.getKey(), file.getValue());
-            out().println("wrote " + file.getKey().normalize());
-        }
+        write(files);
         String run = Program.command("run", "register", "--system", yaml.normalize());
         if (example) {
             out().println("run it: " + run + " --faults partition");
@@ -82,6 +86,32 @@ public final class InitCommand extends OrdealCommand {
                             yaml.normalize(), run);
         }
         return 0;
+    }
+
+    private int fromCompose(Path file) throws IOException {
+        WrongArgument.when(
+                example || commandLine().getParseResult().hasMatchedOption("--client"),
+                "--from writes only a description: leave out --example and --client");
+        WrongArgument.when(!Files.isRegularFile(file), "--from: there is no file %s", file);
+        ComposeDraft draft = WrongArgument.ifRefused(() -> new ComposeDraft(file));
+        Path yaml = folder.resolve("ordeal.yaml").normalize();
+        write(Map.of(yaml, draft.fill(resource("compose.yaml"), folder)));
+        draft.notes().forEach(out()::println);
+        out().printf(
+                        "next: write your requests under operations; then run: %s --cluster virtual --faults kill,pause%n",
+                        Program.command("run", "operations", "--system", yaml));
+        return 0;
+    }
+
+    private void write(Map<Path, String> files) throws IOException {
+        String exists =
+                "%s exists, and init overwrites no file: remove it, or name another directory";
+        files.keySet().forEach(file -> WrongArgument.when(Files.exists(file), exists, file));
+        Files.createDirectories(folder);
+        for (Map.Entry<Path, String> file : files.entrySet()) {
+            Files.writeString(file.getKey(), file.getValue());
+            out().println("wrote " + file.getKey().normalize());
+        }
     }
 
     /// The command that starts a client, as a YAML list.

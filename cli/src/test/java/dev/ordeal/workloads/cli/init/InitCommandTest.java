@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.cli.Main;
@@ -65,5 +66,39 @@ final class InitCommandTest {
     void rejectsAnUnknownLanguage() {
         assertThat(init("--client", "cobol", folder.toString())).isEqualTo(254);
         assertThat(err.toString()).contains("--client is one of python, java, node, go, not");
+    }
+
+    @Test
+    void describesTheServicesOfAComposeFile() throws IOException {
+        Path compose =
+                Files.writeString(
+                        folder.resolve("my #1.yml"),
+"""
+services:
+  db: {image: redis, ports: ["6379:6379"], privileged: true}
+  api: {image: app, ports: ["127.0.0.1:80:3000"], deploy: {replicas: 2}}
+  mail_worker: {image: app, depends_on: [db, api]}
+""");
+
+        assertThat(init("--from", compose.toString(), folder.resolve("test").toString())).isZero();
+
+        TestedSystem system =
+                Systems.named(folder.resolve("test/ordeal.yaml").toString())
+                        .orElseThrow()
+                        .inVirtualTime();
+        Services services = system.services(system.usualNodes());
+        assertThat(services.nodes()).hasToString("[db, api-1, api-2, mail-worker]");
+        assertThat(services.clientNodes()).hasToString("[api-1, api-2]");
+        assertThat(out.toString()).contains("call api at port 3000", "privileged (db)");
+    }
+
+    @Test
+    void aWrongComposeFileGetsNoDescription() throws IOException {
+        Path compose = Files.writeString(folder.resolve("compose.yml"), "services: {api: {}}");
+
+        assertThat(init("--from", compose.toString(), folder.toString())).isEqualTo(254);
+
+        assertThat(err.toString()).contains("compose.yml:1: services.api.image");
+        assertThat(folder.resolve("ordeal.yaml")).doesNotExist();
     }
 }

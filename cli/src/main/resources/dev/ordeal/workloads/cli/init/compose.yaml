@@ -1,0 +1,18 @@
+# To test it: ordeal run operations --system ordeal.yaml --cluster virtual --faults kill,pause,partition
+# docs/reference/compose.md and docs/reference/applications.md explain every line.
+
+name: %s
+compose:
+  file: %s
+  nodes: [%s]    # the services that clients call; all others run, too
+  # images: [images.tar]    # from docker save; then no engine is needed
+ports: {client: %s}    # in their containers
+
+# What clients do. Replace this request by those of your application.
+operations:
+  get: {http: GET /, ok: [2xx, 3xx, 4xx]}
+  # order: {http: "POST /products/{key}/orders", body: {order: "{value}"}, fail: [409]}
+  # orders: {http: "GET /products/{key}/orders", at: end}
+
+# Ordeal checks that no service fails, and that operations succeed after healing. A program of yours judges the answers:
+# checks: {orders: [python3, check.py]}
