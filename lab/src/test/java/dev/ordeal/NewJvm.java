@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// Runs a program in a JVM that has done nothing before. The result is what it printed, and its exit code in the last line.
 public final class NewJvm {
@@ -19,7 +20,14 @@ public final class NewJvm {
     /// Runs a command of a user.
     public static String ordeal(Path directory, List<String> arguments)
             throws IOException, InterruptedException {
-        return run(directory, ORDEAL_JAR.toString(), Main.class, arguments);
+        return ordeal(directory, Map.of(), arguments);
+    }
+
+    /// The same with further variables.
+    public static String ordeal(
+            Path directory, Map<String, String> variables, List<String> arguments)
+            throws IOException, InterruptedException {
+        return run(directory, variables, ORDEAL_JAR.toString(), Main.class, arguments);
     }
 
     /// Runs a class of the tests, with one more jar.
@@ -27,11 +35,15 @@ public final class NewJvm {
             throws IOException, InterruptedException {
         String usual = System.getProperty("java.class.path");
         String tests = System.getProperty("surefire.test.class.path", usual);
-        return run(directory, tests + File.pathSeparator + jar, main, List.of(arguments));
+        return run(directory, Map.of(), tests + File.pathSeparator + jar, main, List.of(arguments));
     }
 
     private static String run(
-            Path directory, String classPath, Class<?> main, List<String> arguments)
+            Path directory,
+            Map<String, String> variables,
+            String classPath,
+            Class<?> main,
+            List<String> arguments)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -39,11 +51,9 @@ public final class NewJvm {
         command.add("-Dlogback.configurationFile=logback-ordeal.xml");
         command.addAll(List.of("-cp", classPath, main.getName()));
         command.addAll(arguments);
-        Process process =
-                new ProcessBuilder(command)
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .start();
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(variables);
+        Process process = builder.directory(directory.toFile()).redirectErrorStream(true).start();
         process.getOutputStream().close();
         byte[] printed = process.getInputStream().readAllBytes();
         return new String(printed, UTF_8) + "exit code " + process.waitFor();

@@ -82,6 +82,7 @@ final class ShrinkCommandTest {
         RunDirectory again = latest();
         assertThat(again.path()).isNotEqualTo(small.path());
         assertThat(recorded(again)).isEqualTo(recorded(small));
+        assertThat(out.toString()).contains("the replay is the same as the recorded run");
         assertThat(err.toString()).isEmpty();
     }
 
