@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// Carries out the tries of a [ChanceShrinker] on real nodes, in a folder of their own. Only the last one with the violation becomes a
 /// run among the results.
 public final class RealTries implements ChanceShrinker.Tries, AutoCloseable {
+    private static final String SHOWN = "violated";
+
     private final Path results;
     private final Path folder;
     private final long deadlineNanos;
@@ -39,7 +41,11 @@ public final class RealTries implements ChanceShrinker.Tries, AutoCloseable {
     /// A try that has ended.
     ///
     /// @param outcome in words
-    public record Try(int number, Scenario scenario, String outcome) {}
+    public record Try(int number, Scenario scenario, String outcome) {
+        public boolean shows() {
+            return outcome.equals(SHOWN);
+        }
+    }
 
     /// A try with the violation, whose record is kept.
     ///
@@ -128,7 +134,7 @@ public final class RealTries implements ChanceShrinker.Tries, AutoCloseable {
 
     private static String outcome(boolean shows, JudgedRun judged) {
         if (shows) {
-            return "violated";
+            return SHOWN;
         }
         return judged.judgement().violated().isEmpty() ? "not violated" : "another violation";
     }

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,7 +30,7 @@ final class Candidates implements AutoCloseable {
 
     private BooleanSupplier goOn = () -> true;
     private int runs = 1;
-    private boolean over;
+    private volatile boolean over;
 
     record Failing(Scenario scenario, Simulation.Outcome outcome) {}
 
@@ -61,7 +62,9 @@ final class Candidates implements AutoCloseable {
     Optional<Failing> firstFailing(List<Scenario> scenarios) {
         List<Scenario> open = scenarios.stream().filter(it -> !passed.contains(it)).toList();
         for (int from = 0; from < open.size(); from += threads) {
-            over |= !goOn.getAsBoolean() || System.nanoTime() - deadlineNanos > 0;
+            if (!goOn.getAsBoolean() || System.nanoTime() - deadlineNanos > 0) {
+                over = true;
+            }
             if (over) {
                 return Optional.empty();
             }
@@ -93,6 +96,9 @@ final class Candidates implements AutoCloseable {
         try {
             return Optional.of(trials.run(scenario, checks))
                     .filter(outcome -> violation.isIn(outcome.judgement()));
+        } catch (CancellationException givenUp) {
+            over = true;
+            return Optional.empty();
         } catch (RuntimeException e) {
             // The run failed, for example because such a small cluster never answers. That is not
             // the violation.

@@ -68,8 +68,8 @@ public final class Shrinker {
     /// @param runs the maximum number of simulated runs
     public record Bounds(int runs, Duration time) {}
 
-    /// The progress of the search: the runs so far, and the size of the smallest scenario.
-    public record Progress(int runs, int strikes, int operations, int nodes) {}
+    /// The progress of the search: the runs so far, and the smallest scenario with its size.
+    public record Progress(int runs, int strikes, int operations, int nodes, Scenario best) {}
 
     private Shrinker(Scenario original, Simulation.Outcome outcome, Candidates candidates) {
         this.best = original;
@@ -113,7 +113,7 @@ public final class Shrinker {
         RunPlan plan = best.plan();
         int operations = plan.arrivals().size();
         return new Progress(
-                candidates.runs(), plan.strikes().size(), operations, best.spec().nodes());
+                candidates.runs(), plan.strikes().size(), operations, best.spec().nodes(), best);
     }
 
     private void shrink() {

@@ -14,6 +14,8 @@ import dev.ordeal.workloads.sim.Violation;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// What `shrink` does and prints for a run on real nodes: a line for each try, the story of the smallest run, and what that proves.
@@ -26,7 +28,12 @@ record RealShrinking(Scenario given, Path results, Shrinker.Bounds bounds, Print
                 "a run on a %s cluster repeats only by chance, so each smaller one is tried several times, for at most %s in all%n",
                 given.spec().cluster().word(), length(bounds.time().toNanos()));
         String what = " the search: the smallest run so far follows";
-        try (RealTries tries = new RealTries(results, violation, bounds.time(), this::print)) {
+        BestPlan best = new BestPlan(results, out);
+        try (RealTries tries =
+                new RealTries(results, violation, bounds.time(), done -> print(done, best))) {
+            // A try may take longer than the one before it.
+            CompletableFuture.delayedExecutor(bounds.time().toNanos(), TimeUnit.NANOSECONDS)
+                    .execute(tries::stop);
             ChanceShrinker.Result result;
             Interrupt interrupt = Interrupt.stopping(what, tries::stop, out);
             try (interrupt) {
@@ -40,12 +47,16 @@ record RealShrinking(Scenario given, Path results, Shrinker.Bounds bounds, Print
                 return 0;
             }
             report(result, kept.get());
+            best.delete();
             return ExitCode.VIOLATED.number();
         }
     }
 
-    private void print(RealTries.Try done) {
+    private void print(RealTries.Try done, BestPlan best) {
         out.printf("try %s: %s: %s%n", done.number(), size(done.scenario()), done.outcome());
+        if (done.shows()) {
+            best.keep(done.scenario());
+        }
         out.flush();
     }
 

@@ -13,6 +13,7 @@ import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.JvmTrials;
 import dev.ordeal.workloads.session.Program;
@@ -23,6 +24,7 @@ import dev.ordeal.workloads.sim.Shrinker;
 import dev.ordeal.workloads.sim.Shrinker.Bounds;
 import dev.ordeal.workloads.sim.Shrunk;
 import dev.ordeal.workloads.sim.Simulation;
+import dev.ordeal.workloads.sim.TimedTrials;
 import dev.ordeal.workloads.sim.Trials;
 import dev.ordeal.workloads.sim.Violation;
 import dev.ordeal.workloads.workload.Workload;
@@ -32,6 +34,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -51,6 +54,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "0:the violation did not show again: there is nothing to shrink",
             "1:the run is violated, and the smallest such run was recorded",
+            "2:the time ended before the violation had shown again",
             "254:bad arguments, or a plan that cannot be read",
             "255:the tool itself failed"
         },
@@ -138,9 +142,20 @@ public final class ShrinkCommand extends OrdealCommand {
         }
         Scenario scenario = inJvm ? given : given.on(ClusterKind.SIM);
         Trials trials = inJvm ? new JvmTrials(scenario) : Simulation::run;
-        Optional<Shrunk> shrunk = shrink(scenario, trials, inJvm ? WITH_PROGRAMS : SIMULATED);
+        BestPlan best = new BestPlan(results.folder(), out());
+        Optional<Shrunk> shrunk;
+        try {
+            shrunk = shrink(scenario, trials, inJvm ? WITH_PROGRAMS : SIMULATED, best);
+        } catch (CancellationException e) {
+            out().println(
+                            "stopped before the whole plan was repeated, so nothing was shrunk: give it more time with --within");
+            return ExitCode.UNDECIDED.number();
+        }
         if (shrunk.isPresent()) {
-            return report(scenario, shrunk.get());
+            best.keep(shrunk.get().scenario());
+            int exitCode = report(scenario, shrunk.get());
+            best.delete();
+            return exitCode;
         }
         Optional<Violation> real = isElsewhere ? recordedViolation() : Optional.empty();
         if (real.isPresent()) {
@@ -179,21 +194,24 @@ public final class ShrinkCommand extends OrdealCommand {
                 () -> Draw.of(chosen, Objects.requireNonNull(seed), time, bug).scenario());
     }
 
-    private Optional<Shrunk> shrink(Scenario scenario, Trials trials, Duration usual) {
+    private Optional<Shrunk> shrink(
+            Scenario scenario, Trials trials, Duration usual, BestPlan best) {
         String what = " the search: the smallest run so far follows";
         Interrupt interrupt = Interrupt.stopping(what, out());
         Bounds bounds = new Bounds(runs, Objects.requireNonNullElse(within, usual));
+        TimedTrials timed = new TimedTrials(trials, bounds.time(), interrupt::happened);
         int cores = Runtime.getRuntime().availableProcessors();
         try (interrupt;
                 ProgressLine line = new ProgressLine(out())) {
             Predicate<Shrinker.Progress> printed =
                     progress -> {
+                        best.keep(progress.best());
                         if (line.isDue()) {
                             line.print(inWords(progress));
                         }
-                        return !interrupt.happened();
+                        return !timed.isOver();
                     };
-            return Shrinker.shrink(scenario, trials, Violation::first, bounds, cores, printed);
+            return Shrinker.shrink(scenario, timed, Violation::first, bounds, cores, printed);
         }
     }
 

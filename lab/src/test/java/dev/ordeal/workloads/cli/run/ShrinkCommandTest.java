@@ -3,12 +3,14 @@ package dev.ordeal.workloads.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.simulated.Conditions;
+import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.cli.Main;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.IOException;
@@ -145,5 +147,21 @@ final class ShrinkCommandTest {
         Path plan = Files.writeString(results.resolve("plan.json"), PlanJson.write(scenario));
         assertThat(ordeal("shrink", plan.toString())).isEqualTo(254);
         assertThat(err.toString()).contains("a run on attached nodes cannot be shrunk");
+    }
+
+    @Test
+    void theBestPlanIsInAFileUntilItIsRecorded() throws IOException {
+        Scenario scenario =
+                Draw.of(Workload.named("register").orElseThrow(), 1, null, null).scenario();
+        BestPlan best = new BestPlan(results, new PrintWriter(out, true));
+
+        best.keep(scenario);
+        best.keep(scenario.withStrikes(List.of()));
+
+        Path file = Folders.list(results).getFirst().resolve("plan.json");
+        assertThat(out.toString()).containsOnlyOnce(file.toString());
+        assertThat(Plans.read(file).plan().strikes()).isEmpty();
+        best.delete();
+        assertThat(results).isEmptyDirectory();
     }
 }
