@@ -45,7 +45,7 @@ final class DocumentsIT {
     /// @param file where the block is to be; empty: nowhere
     private record Block(String language, String file, String text) {
         private static final Pattern FENCED =
-                Pattern.compile("(?ms)^```(\\w+) ?(\\S*)\n(.*?)^```$");
+                Pattern.compile("(?ms)^(?:<!-- every run prints: ([^\n]*) -->\n)?```(\\w+) ?(\\S*)\n(.*?)^```$");
 
         static List<Block> of(String page) throws IOException {
             return in(Files.readString(DOCS.resolve(page)));
@@ -54,9 +54,18 @@ final class DocumentsIT {
         static List<Block> in(String text) {
             return FENCED.matcher(text)
                     .results()
-                    .map(found -> new Block(found.group(1), found.group(2), found.group(3)))
-                    .toList();
-        }
+                    .map(Block::found).toList(); }
+
+/// An output that differs between runs is shown as one run printed it. A comment before it has the lines that all print.
+private static Block found(MatchResult fenced) {
+String text = fenced.group(4);
+if (fenced.group(1) != null) {
+String common = fenced.group(1).replace(" | ", "\n");
+assertShows(text, common);
+text = common;
+}
+return new Block(fenced.group(2), fenced.group(3), text);
+}
     }
 
     @TempDir private Path folder;
