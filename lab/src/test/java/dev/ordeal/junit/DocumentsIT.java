@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -45,27 +46,27 @@ final class DocumentsIT {
     /// @param file where the block is to be; empty: nowhere
     private record Block(String language, String file, String text) {
         private static final Pattern FENCED =
-                Pattern.compile("(?ms)^(?:<!-- every run prints: ([^\n]*) -->\n)?```(\\w+) ?(\\S*)\n(.*?)^```$");
+                Pattern.compile(
+                        "(?ms)^(?:<!-- every run prints: ([^\n]*) -->\n)?```(\\w+) ?(\\S*)\n(.*?)^```$");
 
         static List<Block> of(String page) throws IOException {
             return in(Files.readString(DOCS.resolve(page)));
         }
 
         static List<Block> in(String text) {
-            return FENCED.matcher(text)
-                    .results()
-                    .map(Block::found).toList(); }
+            return FENCED.matcher(text).results().map(Block::found).toList();
+        }
 
-/// An output that differs between runs is shown as one run printed it. A comment before it has the lines that all print.
-private static Block found(MatchResult fenced) {
-String text = fenced.group(4);
-if (fenced.group(1) != null) {
-String common = fenced.group(1).replace(" | ", "\n");
-assertShows(text, common);
-text = common;
-}
-return new Block(fenced.group(2), fenced.group(3), text);
-}
+        /// An output that differs between runs is shown as one run printed it. A comment before it has the lines that all print.
+        private static Block found(MatchResult fenced) {
+            String text = fenced.group(4);
+            if (fenced.group(1) != null) {
+                String common = fenced.group(1).replace(" | ", "\n");
+                assertShows(text, common);
+                text = common;
+            }
+            return new Block(fenced.group(2), fenced.group(3), text);
+        }
     }
 
     @TempDir private Path folder;

@@ -8,11 +8,11 @@ nodes: 3                # --nodes overrides this
 # address. If all nodes share the address of this machine, Ordeal selects free ports.
 ports: {client: 8000, peer: 9000}
 
-# The command that starts a node. Each node runs in its own folder. A word that is the name of a file beside this one is
+# The command that starts a node. Each node runs in its own directory. A word that is the name of a file beside this one is
 # replaced by the path of that file. Placeholders:
 #   {id}              the name of the node: n1
 #   {n}               the number of the node: 1
-#   {data}            a folder whose files survive restarts
+#   {data}            a directory whose files survive restarts
 #   {listen:PORT}     HOST:NUMBER on which the node listens; {ip} and {PORT} are its two parts
 #   {address:PORT}    HOST:NUMBER at which other nodes reach it
 #   {java}            the path of the program java on which Ordeal runs
@@ -24,7 +24,7 @@ start: [START]
 inherit: none
 
 # environment: {STORE_HOME: "{data}"}
-# files: {"conf/store.conf": "listen = {listen:client}\n"}      # files that are written to the node's folder before it starts
+# files: {"conf/store.conf": "listen = {listen:client}\n"}      # files that are written to the node's directory before it starts
 
 # How Ordeal cuts links between nodes for --faults partition, if they run as local processes:
 #   proxy       by a proxy on every link; {others:…} and {peers:…} then contain the addresses of the proxies

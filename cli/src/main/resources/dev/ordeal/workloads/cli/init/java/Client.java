@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 ///     {"id":7,"type":"ok"}
 ///
 /// The type of a result is "ok" if the operation succeeded, "fail" if it certainly had no effect and never will have one, and
-/// "info" if that is unknown, for example after a time-out.
+/// "info" if that is unknown, for example after a timeout.
 /// Never retry an operation: Ordeal would see one operation where there were two. Print logs to standard error.
 ///
 /// Java programs can also use a library instead: see "In Java" in docs/your-system.md.

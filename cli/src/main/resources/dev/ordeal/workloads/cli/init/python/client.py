@@ -5,7 +5,7 @@ JSON object per line. One process serves all clients of a run. It may answer ope
     {"id":7,"type":"ok"}
 
 The type of a result is "ok" if the operation succeeded, "fail" if it certainly had no effect and never will have one, and
-"info" if that is unknown, for example after a time-out.
+"info" if that is unknown, for example after a timeout.
 Never retry an operation: Ordeal would see one operation where there were two. Print logs to standard error."""
 import json, sys, threading, urllib.error, urllib.request
 
