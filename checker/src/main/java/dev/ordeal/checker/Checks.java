@@ -39,6 +39,8 @@ final class Checks {
             case OperationProgress.NAME ->
                     one(name, (run, budget) -> new OperationProgress(run).check());
             case TestCommands.NAME -> one(name, (run, budget) -> TestCommands.check(run.history()));
+            case Versions.REVISIONS ->
+                    one(name, (run, budget) -> Versions.neverGoBack(run.history()));
             case RepeatedAnswers.NAME ->
                     one(name, (run, budget) -> RepeatedAnswers.check(run.history()));
             case NodeFailures.NAME -> one(name, (run, budget) -> NodeFailures.check(run.history()));

@@ -7,12 +7,14 @@ import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.linear.Part;
 import dev.ordeal.checker.model.Access;
 import dev.ordeal.checker.model.Model;
+import dev.ordeal.checker.model.Models;
 import dev.ordeal.checker.model.WatchedRegister;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +29,29 @@ import java.util.stream.IntStream;
 ///
 /// Only registers are judged, because the versions of a deleted key may start again.
 record Versions(History history, Model<?> model) {
+    /// The check for runs of a system that promises one rising revision for all keys.
+    static final String REVISIONS = "rising revisions";
+
+    static Finding neverGoBack(History history) {
+        List<Integer> versioned =
+                IntStream.range(0, history.size())
+                        .filter(i ->
+                                history.outcome(i) == Outcome.OK
+                                        && history.version(i) != History.NO_VERSION)
+                        .boxed()
+                        .toList();
+        Optional<Evidence> back =
+                new Versions(history, Models.named("register").orElseThrow())
+                        .againstTime(versioned);
+        return Finding.of(
+                REVISIONS,
+                back.stream().toList(),
+                List.of(),
+                "no revision went back",
+                List.of(),
+                Map.of());
+    }
+
     /// Two operations whose versions contradict every linearization.
     static Optional<Evidence> contradiction(History history, Model<?> model) {
         if (model instanceof WatchedRegister) {

@@ -58,7 +58,7 @@ public record ExploredBug(
                             "the revision goes back after a crash in a compaction",
                             ETCD + "17780",
                             "register",
-                            "version|revision",
+                            "rising revisions",
                             etcd("3.4.23"),
                             null),
                     new ExploredBug(

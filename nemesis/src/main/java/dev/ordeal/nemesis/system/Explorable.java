@@ -49,6 +49,11 @@ public interface Explorable {
         return false;
     }
 
+    /// Whether the versions in its answers for registers are one revision of the whole store, which never goes back.
+    default boolean hasRisingRevisions() {
+        return false;
+    }
+
     /// They are checked in every run, on every cluster.
     default List<LogInvariant> invariants() {
         return List.of();

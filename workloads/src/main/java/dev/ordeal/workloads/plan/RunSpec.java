@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.fault.Partition;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.CheckProgram;
+import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.RepeatedRequests;
@@ -15,6 +16,7 @@ import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.workloads.workload.DescribedWorkload;
+import dev.ordeal.workloads.workload.Register;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -258,6 +260,13 @@ public record RunSpec(
         }
         if (known instanceof RepeatedRequests && workload.longestText() > 0) {
             checks.add("repeated answers");
+        }
+        // Only chores change the revision without a value that clients can see.
+        if (needs(Control.CHORE)
+                && workload instanceof Register
+                && known != null
+                && Explorable.of(known).hasRisingRevisions()) {
+            checks.add("rising revisions");
         }
         checks.add(cluster == ClusterKind.SIM ? "invariants" : "nodes");
         checkPrograms().forEach(program -> checks.add(program.name()));

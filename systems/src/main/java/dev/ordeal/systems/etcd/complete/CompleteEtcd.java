@@ -90,6 +90,11 @@ public final class CompleteEtcd extends Etcd
     }
 
     @Override
+    public boolean hasRisingRevisions() {
+        return !mode.equals(SERIALIZABLE_READS);
+    }
+
+    @Override
     public List<String> chores() {
         return EtcdChores.NAMES;
     }
