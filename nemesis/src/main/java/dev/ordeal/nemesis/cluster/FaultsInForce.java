@@ -297,9 +297,8 @@ final class FaultsInForce {
 
     private CompletableFuture<ProbeResult> probeNow(Injection injection, boolean expectEffect) {
         if (cluster.isExact() && !mayFail(injection)) {
-            String state = expectEffect ? "in force" : "lifted";
             return CompletableFuture.completedFuture(
-                    new ProbeResult(true, state + " in the simulation"));
+                    new ProbeResult(true, state(injection, expectEffect)));
         }
         LinkTrouble trouble = LinkTrouble.of(injections);
         DesiredState desired = DesiredState.expected(injections, injection, expectEffect);
@@ -338,6 +337,18 @@ final class FaultsInForce {
             case Injection.Maintained chore -> chores.probe(chore, expectEffect);
             case Injection.Storm(var nodes) ->
                     workers.ask(() -> Prober.atEach(nodes, prober::timeouts));
+        };
+    }
+
+    private static String state(Injection injection, boolean isInForce) {
+        return switch (injection) {
+            case Injection.Cut(var links) ->
+                    links.stream().map(link -> link.from() + "→" + link.to()).collect(joining(", "))
+                            + (isInForce ? " cut" : " open");
+            case Injection.Paused(var nodes) ->
+                    nodes.stream().map(NodeId::name).collect(joining(", "))
+                            + (isInForce ? " paused" : " resumed");
+            default -> (isInForce ? "in force" : "lifted") + " in the simulation";
         };
     }
 

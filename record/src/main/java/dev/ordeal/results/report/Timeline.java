@@ -181,6 +181,13 @@ record Timeline(
         }
         evidence.removeIf(String::isEmpty);
         String hit = cut.isEmpty() ? String.join(", ", nodes) : cut;
+        if (fault.kind().equals("swizzle")) {
+            // The order of its steps is what matters.
+            hit =
+                    String.join(", ", evidence)
+                            .replaceFirst(", after healing: ", "; then ")
+                            .replace("after healing: ", "");
+        }
         return new Strike(
                 fault.id(),
                 fault.fault(),
