@@ -29,9 +29,9 @@ public record Swizzle(Target target) implements OwnFault {
         List<NodeId> centre = target.victims(choice);
         RandomGenerator random = choice.random();
         // All begin in the first part of the strike, and end in the last part. In percent:
-        int beginning = List.of(0, 0, 3, 40).get(random.nextInt(4));
-        int ending = List.of(10, 20, 30, 55).get(random.nextInt(4));
-        boolean cutsAll = random.nextBoolean();
+        int beginning = List.of(0, 0, 0, 2, 40).get(random.nextInt(5));
+        int ending = List.of(10, 20, 20, 30, 55).get(random.nextInt(5));
+        boolean cutsAll = random.nextInt(3) > 0;
         List<Course.Step> steps = new ArrayList<>();
         for (Link link : choice.around(centre)) {
             if (cutsAll || random.nextInt(3) > 0) {
@@ -45,9 +45,9 @@ public record Swizzle(Target target) implements OwnFault {
         if (steps.isEmpty()) {
             return Optional.empty();
         }
-        if (random.nextInt(3) > 0) {
+        if (random.nextInt(5) > 0) {
             // Mostly first, because a paused node does not notice the order of the others.
-            int end = 100 - (random.nextInt(4) > 0 ? ending : random.nextInt(ending));
+            int end = 100 - (random.nextInt(6) > 0 ? ending : random.nextInt(ending));
             steps.add(
                     new Course.Step(
                             random.nextInt(beginning + 1), end, new Injection.Paused(centre)));

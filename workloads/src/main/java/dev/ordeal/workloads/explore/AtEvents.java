@@ -8,8 +8,8 @@ import java.util.List;
 /// append.
 record AtEvents() implements Way {
     @Override
-    public int percent() {
-        return 30;
+    public int weight() {
+        return 4;
     }
 
     @Override

@@ -11,8 +11,8 @@ import java.util.Optional;
 /// recoveries.
 record CrashPoints() implements Way {
     @Override
-    public int percent() {
-        return 25;
+    public int weight() {
+        return 4;
     }
 
     @Override

@@ -8,8 +8,8 @@ import java.util.Optional;
 /// Holds single messages, or starves single threads, best before a write or an fsync.
 record Delays() implements Way {
     @Override
-    public int percent() {
-        return 25;
+    public int weight() {
+        return 2;
     }
 
     @Override

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /// The kinds of events that earlier tries have shown. A group is drawn first, so that hundreds of lines of a log do not crowd out five files.
 final class EventCatalog {
+    /// Half of all draws are among the first sorts of a group, because very many sorts are mostly noise.
+    private static final int FIRST_SORTS = 24;
+
     private final List<String> ofDisk = new ArrayList<>();
     private final List<String> sends = new ArrayList<>();
     private final List<String> answers = new ArrayList<>();
@@ -97,7 +100,13 @@ final class EventCatalog {
                                                 Collectors.toList()))
                                 .values());
         // Of messages that differ in size alone, the first ones seen are the usual ones.
-        List<String> sizes = dice.oneOf(sorts);
+        List<String> sizes =
+                dice.oneOf(
+                        sorts.subList(
+                                0,
+                                dice.percent(50)
+                                        ? sorts.size()
+                                        : Math.min(sorts.size(), FIRST_SORTS)));
         return Optional.of(sizes.get((int) dice.logBetween(1, sizes.size()) - 1));
     }
 }

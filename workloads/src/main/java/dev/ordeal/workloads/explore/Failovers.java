@@ -9,8 +9,8 @@ import java.util.List;
 /// cut short by the next.
 record Failovers() implements Way {
     @Override
-    public int percent() {
-        return 30;
+    public int weight() {
+        return 4;
     }
 
     @Override

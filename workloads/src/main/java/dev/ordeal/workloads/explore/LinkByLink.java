@@ -8,8 +8,8 @@ import java.util.List;
 /// One [Swizzle][dev.ordeal.nemesis.fault.Swizzle] after the other, mostly around the leader and for longer than an election.
 record LinkByLink() implements Way {
     @Override
-    public int percent() {
-        return 22;
+    public int weight() {
+        return 6;
     }
 
     @Override
@@ -21,13 +21,13 @@ record LinkByLink() implements Way {
         List<Strike> strikes = new ArrayList<>();
         long at = stretch.fromNanos() + dice.between(0, election / 2);
         while (!swizzles.isEmpty() && at + election < stretch.toNanos()) {
-            Fault fault = dice.oneOf(!ofLeader.isEmpty() && dice.percent(70) ? ofLeader : swizzles);
+            Fault fault = dice.oneOf(!ofLeader.isEmpty() && dice.percent(85) ? ofLeader : swizzles);
             long duration =
-                    dice.percent(80)
-                            ? dice.logBetween(3 * election / 2, 4 * election)
+                    dice.percent(85)
+                            ? dice.logBetween(2 * election, 4 * election)
                             : stretch.anyDuration();
             strikes.add(stretch.strike(at, duration, fault));
-            at = strikes.getLast().endNanos() + dice.logBetween(election / 5, 2 * election);
+            at = strikes.getLast().endNanos() + dice.logBetween(election / 4, 3 * election / 2);
         }
         return strikes;
     }

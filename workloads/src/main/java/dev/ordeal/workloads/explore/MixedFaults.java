@@ -18,8 +18,8 @@ record MixedFaults() implements Way {
     private static final double USUAL_ELECTION_NANOS = 300e6;
 
     @Override
-    public int percent() {
-        return 25;
+    public int weight() {
+        return 3;
     }
 
     @Override

@@ -32,7 +32,8 @@ final class Planner {
     private static final List<Integer> NODE_COUNTS =
             List.of(3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 4, 1, 1);
 
-    private static final int NEW_TAILS_PERCENT = Integer.getInteger("Tails", 25);
+    private static final int NEW_TAILS_PERCENT = 25;
+    private static final int BURSTS_PERCENT = 70;
     private static final int FIRST_START_PERCENT = 12;
 
     final EventCatalog events = new EventCatalog();
@@ -148,6 +149,17 @@ final class Planner {
         List<Strike> strikes = Way.drawSome(stretch);
         if (crashesFirstStart && dice.percent(FIRST_START_PERCENT)) {
             strikes.addAll(CrashPoints.inFirstStart(stretch));
+        }
+        if (dice.percent(BURSTS_PERCENT)) {
+            load =
+                    new Candidate(
+                            load.whole()
+                                    .withArrivals(
+                                            Bursts.around(
+                                                    strikes,
+                                                    load.whole().plan().arrivals(),
+                                                    stretch)),
+                            load.endNanos());
         }
         return load.continued(0, strikes, load.endNanos());
     }

@@ -93,7 +93,7 @@ final class Swarm {
 
     /// Slow machines widen the moments in which things can cross.
     private static long speed(long slowestNanos, Dice dice) {
-        return dice.logBetween(dice.percent(50) ? 50_000 : slowestNanos / 5, slowestNanos);
+        return dice.logBetween(dice.percent(40) ? 50_000 : slowestNanos / 5, slowestNanos);
     }
 
     private RunSpec spec(Size size, long seed, Map<String, String> options) {

@@ -11,6 +11,9 @@ final class Shapes {
     /// So much of a message decides.
     static final int HEAD_BYTES = 32;
 
+    /// Writes of this size are mostly pieces of a stream, which begin anywhere.
+    private static final int BULK_BYTES = 2048;
+
     private static final int MOST_WORDS = 12;
     private static final int MESSAGE_WORDS = 3;
     private static final int TAG_BYTES = 8;
@@ -49,6 +52,9 @@ final class Shapes {
 
     /// The first words of a text, or else the small ones of the first bytes, which mostly are tags; and the order of its size.
     static String ofMessage(byte[] head, int size) {
+        if (size >= BULK_BYTES) {
+            return "bulk";
+        }
         int length = Math.min(head.length, HEAD_BYTES);
         boolean isText = true;
         for (int i = 0; i < length; i++) {
