@@ -11,7 +11,7 @@ if [ "$jdk_version" -ge 25 ]; then headers=-XX:+UseCompactObjectHeaders; fi
 # An archive of loaded classes, which only this version of the JVM can use.
 archive=java-$jdk_full.archive
 
-# train CLASS-PATH ARCHIVE: judges small histories and reads a wrong ordeal.yaml once, so that the classes for it are in the archive, which fits only
+# train CLASS-PATH ARCHIVE [OPTION]: judges small histories and reads a wrong ordeal.yaml once, so that the classes for it are in the archive, which fits only
 # where it was made. It only makes the start faster: where it cannot be made, the start goes without. Nothing else is run: classes of
 # the other commands in the archive would have the JVM open every jar at each start. What the JVM learnt in that short run about
 # which way code mostly goes is left out: the start is no faster with it, and simulations, of which it is not true, are 3 % slower.
@@ -50,13 +50,16 @@ END
   fi
   # Word splitting is what separates the options.
   # shellcheck disable=SC2086
-  "$jdk/bin/java" $untaught "-XX:$record=$samples/archive" $quiet $headers -cp "$1" dev.ordeal.workloads.cli.Training \
+  "$jdk/bin/java" $untaught "-XX:$record=$samples/archive" $quiet $headers ${3:-} -cp "$1" dev.ordeal.workloads.cli.Training \
     "$samples/1.jsonl" "$samples/null.jsonl" "$samples/ordeal.yaml" > /dev/null 2>&1 < /dev/null || rm -f "$samples/archive"
   # Other commands see the whole archive or none. An empty one says that it was tried.
   touch "$samples/archive"
   mv -f "$samples/archive" "$2"
   rm -rf "$samples"
 }
+
+# train_runs CLASS-PATH ARCHIVE: a second archive beside that one, with what plans, judges and reports a run in virtual time.
+train_runs() { train "$1" "$2.runs" -Dordeal.training.runs=true; }
 
 # start CLASS-PATH ARCHIVE ARGUMENT…: becomes the command line.
 start() {
@@ -75,7 +78,9 @@ start() {
   # A run in virtual time happens in another JVM. This one only plans it and judges a short history, which the second compiler never repays.
   case "$* |$asked" in
     *'|'*-XX:*) ;;
-    'explore '* | 'run '*--cluster[\ =]virtual\ * | 'run '*--cluster[\ =]*jvm\ *) tuning='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
+    'explore '* | 'bench virtual '* | 'run '*--cluster[\ =]virtual\ * | 'run '*--cluster[\ =]*jvm\ *)
+      tuning='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
+      if [ -s "$classes.runs" ]; then classes=$classes.runs; fi ;;
   esac
   # Huge pages, where Linux gives them to whoever asks.
   { read -r pages < /sys/kernel/mm/transparent_hugepage/enabled; } 2> /dev/null || pages='[never]'

@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.cli;
 
+import dev.ordeal.nemesis.jvm.LinuxCluster;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,6 +16,27 @@ final class Training {
         List<String> run = List.of("run", "--system", files[files.length - 1]);
         for (List<String> command : List.of(check, run)) {
             var unused = Ordeal.withoutPicocli(command);
+        }
+        if (Boolean.getBoolean("ordeal.training.runs")) {
+            // The simulator needs nothing of this machine, and nearly the same classes.
+            String results = Path.of(files[0]).resolveSibling("results").toString();
+            Main.commandLine()
+                    .execute(
+                            "run",
+                            "register",
+                            "--cluster",
+                            "sim",
+                            "--time",
+                            "1s",
+                            "--rate",
+                            "30",
+                            "--faults",
+                            "kill",
+                            "--seeds",
+                            "1..1",
+                            "--results",
+                            results);
+            var unused = LinuxCluster.whyNot();
         }
     }
 }

@@ -69,6 +69,10 @@ public final class LinuxCluster {
         if (spec.system() instanceof FromImages system) {
             system.prepareImages(spec.notes());
         }
-        return List.of("--enable-native-access=ALL-UNNAMED");
+        // Only the tool and its clients run there. To verify them takes a tenth of a first run.
+        return List.of(
+                "--enable-native-access=ALL-UNNAMED",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote");
     }
 }
