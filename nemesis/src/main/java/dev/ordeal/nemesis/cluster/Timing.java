@@ -8,9 +8,10 @@ import java.util.stream.Stream;
 ///
 /// @param latencyNanos the average time of a message between two nodes
 /// @param syncNanos the average time of an fsync
+/// @param cutsReset whether a link that heals resets the connections that wait for it, and does not deliver what they sent
 /// @param branches the times from which the run has other randomness
-public record Timing(long latencyNanos, long syncNanos, List<Branch> branches) {
-    public static final Timing CALM = new Timing(300_000, 1_000_000, List.of());
+public record Timing(long latencyNanos, long syncNanos, boolean cutsReset, List<Branch> branches) {
+    public static final Timing CALM = new Timing(300_000, 1_000_000, false, List.of());
 
     private static final long MOST_NANOS = 10_000_000_000L;
 
@@ -31,6 +32,7 @@ public record Timing(long latencyNanos, long syncNanos, List<Branch> branches) {
         return new Timing(
                 latencyNanos,
                 syncNanos,
+                cutsReset,
                 Stream.concat(branches.stream(), Stream.of(new Branch(atNanos, seed))).toList());
     }
 }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The event for which a strike waits in virtual time. The node is held in that very system call until the strike has come.
 ///
-/// @param event its kind, such as `fsync wal`, `rename snapshot` or `log leads in term`
+/// @param event its kind, such as `fsync wal`, `rename snapshot` or `log leads in term`; `answer *` is every answer
 /// @param node whose events count; null: those of all
 /// @param nth counted from 1, from the time of the strike on
 /// @param after whether the call is carried out first
@@ -32,12 +32,17 @@ public record Trigger(
     }
 
     public Trigger delayed(long nanos) {
-        return new Trigger(event, node, nth, true, nanos, inStart);
+        return new Trigger(event, node, nth, after, nanos, inStart);
+    }
+
+    /// The event alone. Strikes that wait for the same one from the same time come together.
+    public Trigger undelayed() {
+        return new Trigger(event, node, nth, after, 0, inStart);
     }
 
     /// `after "fsync wal"`
     public String text() {
         return (delayNanos > 0 ? "soon " : "")
-                + "%s \"%s\"".formatted(after ? "after" : "before", event);
+                + "%s \"%s\"".formatted(after || delayNanos > 0 ? "after" : "before", event);
     }
 }

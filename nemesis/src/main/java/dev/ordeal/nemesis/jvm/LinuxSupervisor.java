@@ -26,6 +26,9 @@ final class LinuxSupervisor implements Supervisor {
     @Override
     public void apply(Timing timing, List<NodeId> nodes) {
         World world = VirtualHost.simulation().world;
+        if (timing.cutsReset()) {
+            world.net.letCutsReset();
+        }
         world.setSyncNanos(timing.syncNanos());
         for (NodeId from : nodes) {
             for (NodeId to : nodes) {

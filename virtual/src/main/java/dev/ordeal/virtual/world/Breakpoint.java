@@ -11,6 +11,7 @@ public final class Breakpoint {
     private final Consumer<StoppedCall> onHit;
     private int left;
 
+    /// @param kind with `*` as its last word, all kinds that begin so
     /// @param counts chooses among the events of this kind
     /// @param nth at which of those it stops, from 1
     /// @param isAfter whether the call is carried out first
@@ -30,7 +31,11 @@ public final class Breakpoint {
 
     /// Counts the event, and tells whether it is time to stop.
     boolean count(Event event) {
-        return event.kind().equals(kind) && counts.test(event) && --left <= 0;
+        return (kind.endsWith(" *")
+                        ? event.kind().regionMatches(0, kind, 0, kind.length() - 1)
+                        : event.kind().equals(kind))
+                && counts.test(event)
+                && --left <= 0;
     }
 
     void hit(StoppedCall call) {

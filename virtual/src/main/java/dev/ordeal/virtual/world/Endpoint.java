@@ -75,7 +75,7 @@ public final class Endpoint {
         this.node = node;
         this.local = local;
         this.remote = remote;
-        this.out = out.new Lane(node, () -> breakWith(ErrorCode.ETIMEDOUT));
+        this.out = out.new Lane(node, () -> breakWith(ErrorCode.ETIMEDOUT), this::reset);
         this.live = live;
         this.traffic = traffic;
         this.arrival = arrival;

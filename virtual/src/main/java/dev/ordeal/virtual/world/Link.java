@@ -43,6 +43,10 @@ final class Link {
         return cut;
     }
 
+    List<Lane> waitingLanes() {
+        return held.stream().map(Held::lane).distinct().toList();
+    }
+
     /// Does something if the link stays cut for a time.
     void afterCutOf(long nanos, Node node, Runnable task) {
         int current = cuts;
@@ -71,6 +75,7 @@ final class Link {
     final class Lane {
         private final Node from;
         private final Runnable timeout;
+        private final Runnable breaking;
         private int held;
         private long heldSince;
         private long lastArrival;
@@ -82,7 +87,9 @@ final class Link {
         long patienceNanos;
 
         /// @param timeout happens when something has waited for too long
-        Lane(Node from, Runnable timeout) {
+        /// @param breaking resets its connection
+        Lane(Node from, Runnable timeout, Runnable breaking) {
+            this.breaking = breaking;
             this.from = from;
             this.timeout = timeout;
         }
@@ -103,6 +110,11 @@ final class Link {
             List<Held> waiting = withheld == null ? List.of() : withheld;
             withheld = on ? new ArrayList<>() : null;
             waiting.forEach(message -> carry(message.to, message.arrival));
+        }
+
+        void reset() {
+            forget();
+            breaking.run();
         }
 
         boolean delays() {

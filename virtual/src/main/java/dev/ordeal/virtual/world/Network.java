@@ -28,6 +28,7 @@ public final class Network {
     private final List<Datagrams> datagrams = new ArrayList<>();
     private final Set<Endpoint> connections = new LinkedHashSet<>();
     private final Resets resets;
+    private boolean cutsReset;
     public final Traffic traffic;
     public final Attachments attachments = new Attachments();
 
@@ -68,10 +69,18 @@ public final class Network {
     public void cutOne(Node from, Node to, boolean on) {
         Link link = link(from.host, to.host);
         boolean begins = on && !link.isCut();
+        if (!on && cutsReset) {
+            link.waitingLanes().forEach(Link.Lane::reset);
+        }
         link.cut(on);
         if (begins) {
             connections.forEach(each -> each.onCut(link));
         }
+    }
+
+    /// From now on a link that heals resets the connections that wait for it, as a rebooted router does. What they sent is lost.
+    public void letCutsReset() {
+        cutsReset = true;
     }
 
     /// Whether something sent in this direction arrives.

@@ -9,7 +9,7 @@ import java.util.List;
 record AtEvents() implements Way {
     @Override
     public int weight() {
-        return 4;
+        return 3;
     }
 
     @Override

@@ -68,7 +68,7 @@ record CrashPoints() implements Way {
     }
 
     /// Mostly power failures, which undo more.
-    private static List<Fault> crashesOfOne(Stretch stretch) {
+    static List<Fault> crashesOfOne(Stretch stretch) {
         return EventRule.CRASHES.stream()
                 .flatMap(kind ->
                         stretch

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The kinds of events that earlier tries have shown. A group is drawn first, so that hundreds of lines of a log do not crowd out five files.
 final class EventCatalog {
@@ -20,6 +19,12 @@ final class EventCatalog {
     private final List<String> ofStart = new ArrayList<>();
 
     private final List<String> ofFailover = new ArrayList<>();
+
+    private final List<String> ofOperations = new ArrayList<>();
+
+    void addOfOperations(String kind) {
+        ofOperations.add(kind);
+    }
 
     void addOfFailover(String kind) {
         ofFailover.add(kind);
@@ -74,11 +79,17 @@ final class EventCatalog {
     }
 
     Optional<String> ofFailover(Dice dice) {
-        return from(
-                Stream.of(ofDisk, sends, sends, lines, lines)
-                        .map(group -> group.stream().filter(ofFailover::contains).toList())
-                        .toList(),
-                dice);
+        return from(among(ofFailover, List.of(ofDisk, sends, sends, lines, lines)), dice);
+    }
+
+    private static List<List<String>> among(List<String> kinds, List<List<String>> groups) {
+        return groups.stream()
+                .map(group -> group.stream().filter(kinds::contains).toList())
+                .toList();
+    }
+
+    Optional<String> ofOperations(Dice dice) {
+        return from(among(ofOperations, List.of(ofDisk, sends)), dice);
     }
 
     Optional<String> ofStart(Dice dice) {

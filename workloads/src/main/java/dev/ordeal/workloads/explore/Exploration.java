@@ -144,11 +144,7 @@ public final class Exploration {
         if (isNewCause) {
             journal.keepPlan(search.tries(), search.plan(search.tries()));
         }
-        if (Boolean.getBoolean("quick") && seen.result() == ExitCode.VIOLATED) {
-            journal.keepPlan(search.tries(), search.plan(search.tries()));
-            listener.note("HIT " + search.tries() + " " + seen.sentence());
-            isNewCause = false;
-        }
+
         if (isNewCause && seen.result() == ExitCode.VIOLATED) {
             suspect = seen;
         } else {

@@ -16,11 +16,7 @@ record Failovers() implements Way {
     @Override
     public List<Strike> strikes(Stretch stretch) {
         Dice dice = stretch.dice();
-        List<Fault> removals =
-                stretch.faults(fault -> !fault.isBackground() && fault.aimsAtTheLeader());
-        if (removals.isEmpty()) {
-            removals = stretch.faults(EventRule::hitsOne);
-        }
+        List<Fault> removals = removals(stretch);
         List<Strike> strikes = new ArrayList<>();
         if (removals.isEmpty()
                 || stretch.spec().nodes() == 1
@@ -51,5 +47,12 @@ record Failovers() implements Way {
             }
         }
         return strikes;
+    }
+
+    /// The faults that take the leader away; where none is known, any node.
+    static List<Fault> removals(Stretch stretch) {
+        List<Fault> ofLeader =
+                stretch.faults(fault -> !fault.isBackground() && fault.aimsAtTheLeader());
+        return ofLeader.isEmpty() ? stretch.faults(EventRule::hitsOne) : ofLeader;
     }
 }

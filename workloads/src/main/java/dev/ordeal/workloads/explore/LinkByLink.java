@@ -9,7 +9,7 @@ import java.util.List;
 record LinkByLink() implements Way {
     @Override
     public int weight() {
-        return 6;
+        return 7;
     }
 
     @Override

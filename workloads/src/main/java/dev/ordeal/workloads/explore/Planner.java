@@ -68,22 +68,29 @@ final class Planner {
         if (index == 0 || seen.result() == ExitCode.VALID) {
             working.add(surveyed.get(index));
         }
-        if (index == 0
-                && seen.outageNanos()
-                        > (space.base().needs(Control.LEADER) ? 0 : SHORTEST_ELECTION_NANOS)) {
-            electionNanos = Math.max(SHORTEST_ELECTION_NANOS, seen.outageNanos());
-            seen.behaviours()
-                    .forEach((name, nanos) -> {
-                        long sinceFault =
-                                (nanos - SURVEY_PAUSE_NANOS)
-                                        % (SURVEY_PAUSE_NANOS + SURVEY_FAULT_NANOS);
-                        if (name.startsWith(Behaviours.EVENT)
-                                && sinceFault >= 0
-                                && sinceFault <= electionNanos) {
-                            events.addOfFailover(name.substring(Behaviours.EVENT.length()));
-                        }
-                    });
+        if (index > 0) {
+            return;
         }
+        boolean hadFailover =
+                seen.outageNanos()
+                        > (space.base().needs(Control.LEADER) ? 0 : SHORTEST_ELECTION_NANOS);
+        if (hadFailover) {
+            electionNanos = Math.max(SHORTEST_ELECTION_NANOS, seen.outageNanos());
+        }
+        seen.behaviours()
+                .forEach((name, nanos) -> {
+                    if (name.startsWith(Behaviours.EVENT) && nanos != Behaviours.NO_TIME) {
+                        String kind = name.substring(Behaviours.EVENT.length());
+                        if (nanos < SURVEY_PAUSE_NANOS) {
+                            events.addOfOperations(kind);
+                        } else if (hadFailover
+                                && (nanos - SURVEY_PAUSE_NANOS)
+                                                % (SURVEY_PAUSE_NANOS + SURVEY_FAULT_NANOS)
+                                        <= electionNanos) {
+                            events.addOfFailover(kind);
+                        }
+                    }
+                });
     }
 
     Candidate draw(int index) {
@@ -144,8 +151,10 @@ final class Planner {
                                         working.getFirst())
                                         .stream())
                         .toList();
-        Candidate load = swarm.drawn(dice.oneOf(counts), electionNanos, dice);
-        Stretch stretch = stretch(load, 0, load.endNanos(), dice);
+        // A quick system still has timers of about a second, such as that for a lost SYN.
+        long unit = dice.logBetween(electionNanos, Math.min(SECOND, 3 * electionNanos));
+        Candidate load = swarm.drawn(dice.oneOf(counts), unit, dice);
+        Stretch stretch = stretch(load, 0, load.endNanos(), unit, dice);
         List<Strike> strikes = Way.drawSome(stretch);
         if (crashesFirstStart && dice.percent(FIRST_START_PERCENT)) {
             strikes.addAll(CrashPoints.inFirstStart(stretch));
@@ -193,7 +202,7 @@ final class Planner {
                             Math.min(
                                     entry.plan().longestNanos(),
                                     cut + dice.logBetween(3 * electionNanos, 12 * electionNanos)));
-            Stretch stretch = stretch(entry.plan(), cut, end, dice);
+            Stretch stretch = stretch(entry.plan(), cut, end, electionNanos, dice);
             List<Strike> tail = new ArrayList<>();
             if (hitsEvent) {
                 EventRule.drawn(stretch, event.orElseThrow(), EventRule.ANY_KIND)
@@ -220,17 +229,19 @@ final class Planner {
                                                 cut + dice.between(0, 2 * electionNanos),
                                                 dice.seed())),
                         end)
-                : finding.continued(cut, Way.drawSome(stretch(finding, cut, end, dice)), end);
+                : finding.continued(
+                        cut, Way.drawSome(stretch(finding, cut, end, electionNanos, dice)), end);
     }
 
-    private Stretch stretch(Candidate plan, long fromNanos, long toNanos, Dice dice) {
+    private Stretch stretch(
+            Candidate plan, long fromNanos, long toNanos, long unitNanos, Dice dice) {
         RunSpec spec = plan.whole().spec();
         Timing timing = Objects.requireNonNullElse(plan.whole().timing(), Timing.CALM);
         return new Stretch(
                 spec.with(space.faults(spec.nodes())),
                 fromNanos,
                 toNanos,
-                electionNanos,
+                unitNanos,
                 2 * timing.latencyNanos() + timing.syncNanos(),
                 space.pace(),
                 events,

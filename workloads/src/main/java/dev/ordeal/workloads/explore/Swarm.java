@@ -25,6 +25,8 @@ import java.util.TreeMap;
 final class Swarm {
     private static final long SECOND = 1_000 * Stretch.MILLI;
 
+    private static final int MOST_CLIENTS_OF_NODE = 16;
+
     private final Space space;
     private final RunSpec base;
     private final TestedSystem system;
@@ -55,20 +57,23 @@ final class Swarm {
                         base.time().toNanos(),
                         Math.max(
                                 SECOND,
-                                dice.logBetween(10 * electionNanos, 36 * electionNanos)
+                                dice.logBetween(8 * electionNanos, 28 * electionNanos)
                                         / (nodes == 1 ? 3 : 1)));
         long rate = Math.max(1, dice.logBetween(100, 700) * SECOND / length);
         long timeout =
                 Math.clamp(
-                        dice.logBetween(electionNanos / 2, 6 * electionNanos),
+                        dice.logBetween(2 * electionNanos / 3, 5 * electionNanos),
                         SECOND / 5,
                         10 * SECOND);
+        // Enough that a node which answers nobody is still asked.
+        int clientsOfNode =
+                Math.clamp(3 * rate * timeout / SECOND / nodes / 2, 4, MOST_CLIENTS_OF_NODE);
         Size size =
                 new Size(
                         nodes,
-                        nodes * (int) dice.logBetween(3, 10),
+                        nodes * clientsOfNode,
                         rate,
-                        (int) dice.logBetween(1, 12),
+                        (int) dice.logBetween(1, 16),
                         2 * length,
                         timeout);
         Map<String, String> options = new TreeMap<>();
@@ -82,18 +87,29 @@ final class Swarm {
                                 electionNanos,
                                 space.either(Space.Part.TIMEOUT, base.timeout().toNanos(), timeout))
                         / 12;
-        Timing timing = new Timing(speed(slowest, dice), speed(slowest / 3, dice), List.of());
+        boolean hasSlowLinks = dice.percent(60);
+        boolean hasSlowDisks = dice.percent(hasSlowLinks ? 15 : 65);
+        Timing timing =
+                new Timing(
+                        speed(hasSlowLinks, slowest, dice),
+                        speed(hasSlowDisks, slowest / 2, dice),
+                        dice.percent(30),
+                        List.of());
         return new Candidate(
                 scenario(
                         spec(size, dice.seed(), options),
-                        dice.oneOf(List.of(OperationMix.values())),
+                        dice.percent(50)
+                                ? OperationMix.NONE
+                                : dice.oneOf(List.of(OperationMix.values())),
                         timing),
                 length);
     }
 
     /// Slow machines widen the moments in which things can cross.
-    private static long speed(long slowestNanos, Dice dice) {
-        return dice.logBetween(dice.percent(40) ? 50_000 : slowestNanos / 5, slowestNanos);
+    private static long speed(boolean isSlow, long slowestNanos, Dice dice) {
+        return isSlow
+                ? dice.logBetween(slowestNanos / 5, slowestNanos)
+                : dice.logBetween(50_000, slowestNanos / 8);
     }
 
     private RunSpec spec(Size size, long seed, Map<String, String> options) {

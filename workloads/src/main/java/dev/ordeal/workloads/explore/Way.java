@@ -15,6 +15,7 @@ interface Way {
                     new LinkByLink(),
                     new AtEvents(),
                     new CrashPoints(),
+                    new Cascades(),
                     new Failovers(),
                     new Delays());
 

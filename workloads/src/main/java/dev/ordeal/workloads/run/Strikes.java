@@ -3,7 +3,6 @@ package dev.ordeal.workloads.run;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.cluster.Cancellable;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.Scheduler;
@@ -58,6 +57,7 @@ final class Strikes {
     private final List<Strike> planned;
     private final boolean simulated;
     private final CompletableFuture<Void> over;
+    private final ArmedTriggers triggers;
     private long startedNanos;
 
     /// The strikes whose triggers count from the first start.
@@ -92,6 +92,7 @@ final class Strikes {
         this.recorder = recorder;
         this.planned = planned;
         this.over = over;
+        this.triggers = new ArmedTriggers(cluster, over);
     }
 
     Optional<String> inForce() {
@@ -224,29 +225,25 @@ final class Strikes {
         if (!cluster.isExact()) {
             return skip(strike, "a trigger needs --cluster virtual, and a plan with a timing");
         }
-        CompletableFuture<Optional<NodeId>> reached = new CompletableFuture<>();
-        Cancellable armed =
-                cluster.arm(
-                        trigger,
-                        startedNanos + strike.atNanos(),
-                        node -> reached.complete(Optional.of(node)));
-        var unused =
-                over.thenRun(() -> {
-                    armed.cancel();
-                    reached.complete(Optional.empty());
+        return triggers.reached(trigger, startedNanos + strike.atNanos())
+                .thenCompose(node -> {
+                    if (node.isEmpty()) {
+                        return skip(strike, "its event did not come");
+                    }
+                    return trigger.delayNanos() <= 0
+                            ? makeAt(node.get(), strike)
+                            : waitUntil(scheduler.nanos() + trigger.delayNanos())
+                                    .thenCompose(due -> makeAt(node.get(), strike));
                 });
-        return reached.thenCompose(node ->
-                node.flatMap(it -> strike.aimedAt(it, cluster.nodes()))
-                        .map(course -> injectIn(trigger.delayNanos(), strike, course))
-                        .orElseGet(() -> skip(strike, "its event did not come")));
     }
 
-    private CompletableFuture<Long> injectIn(long delayNanos, Strike strike, Course course) {
-        return delayNanos <= 0
-                ? inject(strike, course)
-                : waitUntil(scheduler.nanos() + delayNanos)
-                        .thenCompose(due ->
-                                over.isDone() ? skip(strike, LOAD_OVER) : inject(strike, course));
+    /// A fault of the leader hits the leader, whichever node has reached the trigger.
+    private CompletableFuture<Long> makeAt(NodeId node, Strike strike) {
+        Optional<Course> course =
+                over.isDone() || strike.fault().aimsAtTheLeader()
+                        ? Optional.empty()
+                        : strike.aimedAt(node, cluster.nodes());
+        return course.isPresent() ? inject(strike, course.get()) : make(strike, Optional.empty());
     }
 
     /// Waits until a node reaches the moment; if the nodes of the strike are known, until one of them does.
