@@ -55,7 +55,7 @@
     return table("The operations involved, in the order they were called. The numbers are those in the picture.",
       ["No.", "Operation", "Process", ...(nodes ? ["Through"] : []), "Called", "Answered", "Outcome", ...(ordered ? ["State after it"] : []), "In the history"],
       one.core.slice().sort((a, b) => a.invoked - b.invoked).map((o, i) => [
-        String(i + 1), el("b", {}, o.what), o.process, ...(nodes ? [o.node || "–"] : []), at(o.invoked, digitsFor(one)),
+        String(i + 1), el("b", { style: "display:inline-block;min-width:11em" }, o.what), o.process, ...(nodes ? [o.node || "–"] : []), at(o.invoked, digitsFor(one)),
         o.ended === null ? "never" : at(o.ended, digitsFor(one)) + " (" + span(o.ended - o.invoked) + ")",
         OUTCOMES[o.outcome] + (o.error ? ": " + o.error : ""), ...(ordered ? [o.place ? o.state : "is in no order"] : []), "#" + o.index]),
       ["", "", "", ...(nodes ? [""] : []), "time", "time", "", ...(ordered ? [""] : []), "number"]);
@@ -138,6 +138,15 @@
     return figure;
   }
 
+  /** Shortens an operation in its middle, because its result is what proves something. */
+  function fitKeepingEnd(text, room) {
+    const letters = [...text];
+    for (let kept = letters.length - 2; kept > 3 && widthOf(text, 13, 600) > room; kept--) {
+      text = letters.slice(0, Math.floor(kept / 2)).join("") + "…" + letters.slice(-Math.ceil(kept / 2)).join("");
+    }
+    return text;
+  }
+
   /** The evidence as lanes: one per process, time to the right, not to scale but in order. */
   function lanePicture(one, ordered, around, width) {
     const narrow = width < 560, gutter = narrow ? 86 : 132, left = gutter + (narrow ? 8 : 16), right = width - (narrow ? 10 : 24);
@@ -165,7 +174,7 @@
     const rows = new Map();
     ordered.forEach((o, i) => {
       const start = x(o.invoked), stop = o.ended === null ? right : x(o.ended);
-      const label = fit(o.what, right - left - 24, 13, 600), length = 26 + widthOf(label, 13, 600);
+      const label = fitKeepingEnd(o.what, right - left - 24), length = 26 + widthOf(label, 13, 600);
       const labelX = Math.max(left - 2, Math.min(start, right + 14 - length));
       if (!rows.has(o.process)) rows.set(o.process, []);
       const lane = rows.get(o.process);
@@ -184,7 +193,7 @@
     function laneHead(process, node, height, main) {
       body.append(svg("line", { x1: 0, x2: width, y1: y, y2: y, stroke: color("grid") }));
       body.append(svg("text", { x: 14, y: y + height / 2 + (main && node ? -2 : 4), "font-size": main ? 13.5 : 11.5, "font-weight": main ? 650 : 400, fill: main ? color("ink") : color("muted") }, fit((narrow ? "p " : "process ") + process, gutter - 22, 13.5, 650)));
-      if (main && node) body.append(svg("text", { class: "small", x: 14, y: y + height / 2 + 13 }, fit("through " + node, gutter - 22, 11.5)));
+      if (main && node) body.append(svg("text", { class: "small", x: 14, y: y + height / 2 + 13 }, fit((narrow ? "" : "through ") + node, gutter - 22, 11.5)));
     }
     function thinBars(process, center) {
       for (const o of thin.get(process) || []) {
