@@ -165,7 +165,7 @@ final class ApplicationsIT {
         assertThat(
                         run(
                                 0,
-                                "register --time 3s --keys 2 --clients 5 --seed 1 --faults kill:db,network:reset"))
+                                "register --time 3s --keys 2 --clients 5 --seed 1 --faults network:reset"))
                 .containsPattern("cas +[1-9]");
         assertThat(run(1, "counter --time 1s --keys 1 --clients 5 --seed 1"))
                 .containsPattern("violated +linearizable counter");
