@@ -81,7 +81,8 @@ record Observation(
                         .filter(finding -> finding.verdict() instanceof Verdict.Undecided)
                         .toList();
         return open.stream()
-                .filter(finding -> !finding.check().equals("assumptions"))
+                .filter(finding ->
+                        !List.of("assumptions", "test commands").contains(finding.check()))
                 .map(finding -> OPEN + withoutNumbers(finding.verdict().sentence()))
                 .findFirst()
                 .orElse(open.isEmpty() ? "" : TOO_HARSH);
