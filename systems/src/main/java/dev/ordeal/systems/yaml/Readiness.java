@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /// The condition under which a node is ready.
 interface Readiness {
@@ -43,9 +44,15 @@ interface Readiness {
     }
 
     record Answers(Question question) implements Readiness {
+        /// The caller asks again at once, and to start a program takes far more than a request.
+        private static final long COMMAND_PAUSE_NANOS = 100_000_000;
+
         @Override
         public boolean holds(Placement node, Duration timeout) throws IOException {
             if (question.ask(node, question.patience(timeout)).isEmpty()) {
+                if (!question.isUrl()) {
+                    LockSupport.parkNanos(COMMAND_PAUSE_NANOS);
+                }
                 throw new IOException("its condition \"ready\" does not hold");
             }
             return true;
