@@ -109,7 +109,7 @@ final class ComposedNodes extends ForeignNodes {
         remove(project);
     }
 
-    private String service(NodeId node) {
+    String service(NodeId node) {
         return services.get(Integer.parseInt(node.name().substring(1)) - 1);
     }
 

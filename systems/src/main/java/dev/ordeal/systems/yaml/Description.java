@@ -1,37 +1,24 @@
 package dev.ordeal.systems.yaml;
 
 import dev.ordeal.checker.Judge;
-import dev.ordeal.checker.txn.ConsistencyModel;
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.system.CheckProgram;
-import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.LogRules;
-import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.LinkRouting;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
-import dev.ordeal.systems.operations.BuiltIn;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The content of an `ordeal.yaml`.
 final class Description {
-
-    private static final Duration USUAL_SETTLE = Duration.ofSeconds(1);
 
     private final Section all;
     private final Path file;
@@ -64,19 +51,7 @@ final class Description {
     /// The names of the services whose nodes are asked that.
     final List<String> led;
 
-    /// The name of another system whose client is used; empty: there is a client program.
-    final String clientOf;
-
-    /// The command of the client program, which runs in the folder of the file.
-    final List<String> client;
-
-    final Operations operations;
-    final @Nullable Tests tests;
-
-    /// By the name of the workload.
-    final Map<String, OwnLoad> ownLoads = new TreeMap<>();
-
-    final Claims claims;
+    final LoadDescription load;
     final LogRules logRules;
     final Promises promises;
     final List<ServiceReader.Chore> chores;
@@ -154,32 +129,8 @@ final class Description {
             chores = reader.chores();
         }
         nodes = services.stream().mapToInt(ServiceDescription::count).sum();
-        clientOf = all.optionalText("client_of").orElse("");
-        if (clientOf.isEmpty() && !bringsLoad()) {
-            all.require("client");
-        }
-        client = program(all.optionalTexts("client").orElse(List.of()));
-        if (!clientOf.isEmpty() && !Systems.names().contains(clientOf.replaceFirst("[@:].*", ""))) {
-            all.problem(
-                    "client_of",
-                    "client_of: there is no system \"%s\"; choose from %s"
-                            .formatted(clientOf, String.join(", ", Systems.names())));
-        }
-        Claims typed = claims();
-        operations = new Operations(all, typed.levels().keySet(), clientServices());
-        if (bringsLoad()) {
-            operations.requireClaimed(typed.lacking());
-        }
-        Duration settle = all.duration("settle").orElse(USUAL_SETTLE);
-        tests =
-                all.section("tests")
-                        .map(section -> new Tests(section, here, operationNames(typed), settle))
-                        .orElse(null);
-        operations.load(settle).ifPresent(load -> ownLoads.put(OwnLoad.OPERATIONS, load));
-        if (tests != null) {
-            ownLoads.put(OwnLoad.TESTS, tests.load);
-        }
-        claims = withOwnLoads(typed);
+
+        load = new LoadDescription(all, here, clientServices());
         logRules = all.section("log").map(Description::logRules).orElse(LogRules.USUAL);
         checks = checks();
         image =
@@ -207,29 +158,16 @@ final class Description {
         return typed.equals("all") ? null : List.of();
     }
 
-    private boolean bringsLoad() {
-        return all.has("operations") || all.has("tests");
-    }
-
     private List<String> clientServices() {
+        if (attached instanceof ComposedNodes containers) {
+            return NodeId.first(nodes).stream().map(containers::service).toList();
+        }
         return services.stream()
                 .filter(service ->
                         service.ports().stream()
                                 .anyMatch(port -> port.name().equals(TestedSystem.CLIENT)))
                 .map(ServiceDescription::name)
                 .toList();
-    }
-
-    private Set<String> operationNames(Claims typed) {
-        Set<String> names = new TreeSet<>(operations.byName.keySet());
-        typed.levels().keySet().forEach(workload -> names.addAll(BuiltIn.operations(workload)));
-        return names;
-    }
-
-    private Claims withOwnLoads(Claims typed) {
-        SortedMap<String, String> levels = new TreeMap<>(typed.levels());
-        ownLoads.keySet().forEach(workload -> levels.put(workload, Claims.OWN));
-        return new Claims(levels, typed.lacking());
     }
 
     private int startedNodes() {
@@ -260,10 +198,6 @@ final class Description {
         return foreign;
     }
 
-    private static List<String> program(List<String> words) {
-        return words.stream().map(word -> word.replace("{java}", Template.JAVA)).toList();
-    }
-
     private List<CheckProgram> checks() {
         return List.copyOf(
                 all.map(
@@ -280,7 +214,8 @@ final class Description {
                                                 "there is already a check named %s: rename yours"
                                                         .formatted(check));
                                     }
-                                    return new CheckProgram(check, program(map.texts(check)), here);
+                                    return new CheckProgram(
+                                            check, Template.program(map.texts(check)), here);
                                 })
                         .values());
     }
@@ -290,46 +225,6 @@ final class Description {
             String both = first + " and " + second;
             all.problem(second, both + " say the same in two ways: leave one of them out");
         }
-    }
-
-    /// The levels at which this kind of data can be judged.
-    private static List<String> judged(String kind) {
-        List<String> levels = new ArrayList<>();
-        if (!List.of("list-append", "rw-register").contains(kind)) {
-            levels.add(Claims.LINEARIZABLE);
-        }
-        if (kind.equals("queue")) {
-            levels.add(Claims.UNORDERED);
-            levels.add(Claims.AT_LEAST_ONCE);
-        }
-        if (List.of("list-append", "rw-register", "bank").contains(kind)) {
-            Stream.of(ConsistencyModel.values()).map(ConsistencyModel::title).forEach(levels::add);
-        }
-        return levels;
-    }
-
-    private Claims claims() {
-        SortedMap<String, String> levels =
-                new TreeMap<>(
-                        all.map("claims", (map, kind) -> map.text(kind).toLowerCase(Locale.ROOT)));
-        if (!bringsLoad()) {
-            all.require("claims");
-        }
-        if (all.has("claims") && levels.isEmpty()) {
-            all.problem(
-                    "claims",
-                    "claims is empty: say what the system promises of each workload that its client knows, such as  {register: linearizable}");
-        }
-        levels.forEach((kind, level) -> {
-            if (!judged(kind).contains(level)) {
-                String known = String.join(", ", judged(kind));
-                all.problem(
-                        "claims",
-                        "claims." + kind + " is one of " + known + ", not \"" + level + "\"");
-            }
-        });
-        List<String> lacking = all.optionalTexts("lacks").orElse(List.of());
-        return new Claims(levels, new TreeSet<>(lacking));
     }
 
     private static LogRules logRules(Section log) {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -59,9 +60,25 @@ final class Operations {
                 .anyMatch(it -> it.call() instanceof SqlCall || it.ifAbsent() instanceof SqlCall)) {
             file.require("database");
         }
+        requireServiceOfMixedCalls();
         boolean isOnlyWorkload = file.has("operations") && claimed.isEmpty() && !file.has("tests");
         if (load.isEmpty() && (isOnlyWorkload || !first.isEmpty() || !last.isEmpty())) {
             file.problem("operations", "no operation belongs to the load: give one  weight: 1");
+        }
+    }
+
+    /// No client port speaks both HTTP and SQL.
+    private void requireServiceOfMixedCalls() {
+        long protocols =
+                byName.values().stream()
+                        .map(DescribedOperation::call)
+                        .filter(Objects::nonNull)
+                        .map(Object::getClass)
+                        .distinct()
+                        .count();
+        if (protocols > 1 && byName.values().stream().anyMatch(it -> it.service().isEmpty())) {
+            file.problem(
+                    "operations", "there are both http and sql: give each operation its service");
         }
     }
 

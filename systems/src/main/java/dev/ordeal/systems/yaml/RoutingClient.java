@@ -27,8 +27,8 @@ final class RoutingClient implements Client {
         this.coded = coded;
         described =
                 new DescribedClient(
-                        description.operations.byName,
-                        description.operations.database,
+                        description.load.operations.byName,
+                        description.load.operations.database,
                         node.address(TestedSystem.CLIENT));
     }
 
@@ -46,11 +46,11 @@ final class RoutingClient implements Client {
 
     @Override
     public Completion invoke(Operation operation, Duration timeout) throws Exception {
-        Tests tests = description.tests;
+        Tests tests = description.load.tests;
         if (tests != null && tests.commands.containsKey(operation.f())) {
             return new TestClient(tests, description.commands, node).invoke(operation, timeout);
         }
-        return coded == null || description.operations.call(operation.f()).isPresent()
+        return coded == null || description.load.operations.call(operation.f()).isPresent()
                 ? described.invoke(operation, timeout)
                 : coded.invoke(operation, timeout);
     }

@@ -196,4 +196,9 @@ final class Template {
     private static Address listen(NodeId node, Placement place, String port) {
         return node.equals(place.id()) ? place.listen(port) : place.address(node, port);
     }
+
+    /// The command of a client or a check, whose only placeholder is `{java}`.
+    static List<String> program(List<String> words) {
+        return words.stream().map(word -> word.replace("{java}", JAVA)).toList();
+    }
 }

@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A system that a [file][Description] describes, with a [client program][ClientProgram].
+/// A system that a [file][Description] describes.
 class YamlSystem extends DescribedSystem
         implements RunsCommands, ContainerImage, Explorable, AutoCloseable {
     private final Description description;
@@ -53,7 +53,7 @@ class YamlSystem extends DescribedSystem
         usual = ServiceDescription.services(description.services, description.nodes);
         ServiceDescription called = service(usual.clientNodes().getFirst());
         ports = called.ports();
-        claims = description.claims;
+        claims = description.load.claims;
         readyIsAnAnswer = called.ready() instanceof Readiness.Answers;
     }
 
@@ -249,7 +249,7 @@ class YamlSystem extends DescribedSystem
                 .map(launch -> launch.start().stream().map(Template::text).toList())
                 .flatMap(start -> missing("start", start).stream())
                 .findFirst()
-                .or(() -> missing("client", description.client));
+                .or(() -> missing("client", description.load.client));
     }
 
     private Optional<String> missing(String key, List<String> command) {
@@ -270,33 +270,40 @@ class YamlSystem extends DescribedSystem
     }
 
     private @Nullable Client coded(Placement node, long process) throws Exception {
-        if (!description.client.isEmpty()) {
-            return new ProgramClient(program(node), node, process, description.operations::isOwn);
+        if (!description.load.client.isEmpty()) {
+            return new ProgramClient(
+                    program(node), node, process, description.load.operations::isOwn);
         }
-        return description.clientOf.isEmpty() ? null : other().open(node, process);
+        return description.load.clientOf.isEmpty() ? null : other().open(node, process);
     }
 
     @Override
     public Optional<OwnLoad> ownLoad(String workload) {
-        return Optional.ofNullable(description.ownLoads.get(workload));
+        return Optional.ofNullable(description.load.ownLoads.get(workload));
     }
 
     @Override
     public boolean serves(NodeId node, String operation) {
-        DescribedOperation described = description.operations.byName.get(operation);
+        DescribedOperation described = description.load.operations.byName.get(operation);
         return described == null
                 || described.service().isEmpty()
-                || described.service().equals(usual.of(node).name());
+                || described.service().equals(serviceName(node));
+    }
+
+    private String serviceName(NodeId node) {
+        return description.attached instanceof ComposedNodes containers
+                ? containers.service(node)
+                : usual.of(node).name();
     }
 
     @Override
     public List<Download> clientLibraries() {
-        Database database = description.operations.database;
+        Database database = description.load.operations.database;
         return database == null ? List.of() : List.of(database.driver().download());
     }
 
     private TestedSystem other() {
-        return Systems.named(description.clientOf).orElseThrow();
+        return Systems.named(description.load.clientOf).orElseThrow();
     }
 
     private synchronized ClientProgram program(Placement node) {
@@ -304,9 +311,10 @@ class YamlSystem extends DescribedSystem
             Path log = node.directory().resolveSibling("client.log");
             Map<String, String> variables =
                     ProgramWithStreams.isNeeded() && description.inherit != null
-                            ? Variables.of(this, System.getenv(), description.client.getFirst())
+                            ? Variables.of(
+                                    this, System.getenv(), description.load.client.getFirst())
                             : System.getenv();
-            program = new ClientProgram(description.client, description.here, log, variables);
+            program = new ClientProgram(description.load.client, description.here, log, variables);
         }
         return program;
     }
@@ -315,7 +323,7 @@ class YamlSystem extends DescribedSystem
     public void prepare(Client client) throws Exception {
         RoutingClient routing = (RoutingClient) client;
 
-        if (description.operations.call(Operations.SETUP).isPresent()) {
+        if (description.load.operations.call(Operations.SETUP).isPresent()) {
             routing.setUp();
         }
         if (routing.coded instanceof ProgramClient program) {

@@ -279,7 +279,7 @@ final class DescriptionTest {
     void aDescriptionIsReadInEveryForm(String form, byte[] content) throws IOException {
         Path file = Files.write(folder.resolve("ordeal.yaml"), content);
         assertThat(Description.read(file).nodes).as(form).isEqualTo(3);
-        assertThat(Description.read(file).claims).isEqualTo(Claims.linearizable("register"));
+        assertThat(Description.read(file).load.claims).isEqualTo(Claims.linearizable("register"));
     }
 
     static List<Arguments> otherForms() {

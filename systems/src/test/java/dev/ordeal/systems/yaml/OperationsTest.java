@@ -256,6 +256,7 @@ final class OperationsTest {
                     operations: {a: {sql: select 1}}                      | database is missing
                     operations: {a: {sql: "select '{key}'"}}              | leave out the quotes
                     operations: {a: {sql: [delete from t, COMMIT]}}       | are one transaction
+                    operations: {a: {sql: select 1}, b: {http: GET /}}    | give each operation its service
                     tests: {last: [audit]}                                | tests.load is missing
                     tests: {load: pytest -q}                              | write  load: [pytest, -q]
                     tests: {load: [pytest], timeout: 5}                   | is a duration such as
