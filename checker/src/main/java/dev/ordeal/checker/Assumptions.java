@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Checks that a run tested anything: enough operations succeeded, and every requested kind of fault took effect.
 final class Assumptions {
@@ -54,7 +55,7 @@ final class Assumptions {
                 boolean optional = "cas".equals(name);
                 String lacking = " (a system without it says  lacks: [cas]  in its ordeal.yaml)";
                 String none = "none of %s %s operations succeeded".formatted(all[f], name);
-                broken.add(optional ? none + lacking : none);
+                broken.add(optional ? none + lacking : none + firstAnswer(history, f));
             }
         }
         Map<String, Object> details = new LinkedHashMap<>();
@@ -90,5 +91,16 @@ final class Assumptions {
                         : new Verdict.Undecided(
                                 "the run proves nothing: %s (%s)".formatted(why, tested));
         return new Finding(NAME, verdict, details);
+    }
+
+    /// What a server said to a described operation of this kind: mostly its path or statement is wrong.
+    private static String firstAnswer(History history, int f) {
+        return IntStream.range(0, history.size())
+                .filter(i -> history.fId(i) == f)
+                .mapToObj(i -> String.valueOf(history.error(i)))
+                .filter(error -> error.matches("(HTTP \\d+|SQLSTATE)( .*)?"))
+                .findFirst()
+                .map(error -> ": " + error)
+                .orElse("");
     }
 }

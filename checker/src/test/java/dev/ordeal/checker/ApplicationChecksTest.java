@@ -128,4 +128,13 @@ final class ApplicationChecksTest {
         ok("dequeue", "q", new Result.Unknown(), new Result.Value(null));
         assertThat(verdict(QueueDelivery.AT_LEAST_ONCE).sentence()).startsWith(sentence);
     }
+
+    @Test
+    void anOperationThatNeverWorksIsNamedWithItsAnswer() {
+        fails("order", "HTTP 404 no such path", 2);
+        Finding finding =
+                Assumptions.check(log.history(), new Expectations(List.of(), 1, 0, SECOND));
+        assertThat(finding.verdict().sentence())
+                .contains("none of 2 order operations succeeded: HTTP 404 no such path");
+    }
 }
