@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.util.concurrent.BlockingQueue;
@@ -34,7 +36,20 @@ final class ContainerShell extends ResultCallback.Adapter<Frame> {
                         .withAttachStdout(true)
                         .exec()
                         .getId();
-        docker.execStartCmd(exec).withStdIn(Channels.newInputStream(input.source())).exec(this);
+        docker.execStartCmd(exec)
+                .withStdIn(quiet(Channels.newInputStream(input.source())))
+                .exec(this);
+    }
+
+    /// The library copies this stream on a thread of its own, which would print a stack trace when the shell ends.
+    private static InputStream quiet(InputStream stream) {
+        return new FilterInputStream(stream) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                Thread.currentThread().setUncaughtExceptionHandler((thread, end) -> {});
+                return super.read(bytes, offset, length);
+            }
+        };
     }
 
     boolean hasEnded() {
