@@ -89,8 +89,10 @@ public final class AnswerTable {
         if (row == Row.READ || row == Row.SWAP || row == Row.ID) {
             meaning =
                     switch (meaning) {
-                        case Bare(Object value) -> new Bare(decoded(request, value));
-                        case Value(Object value) -> new Value(decoded(request, value));
+                        case Bare(Object value) ->
+                                new Bare(new Encoding(this).decoded(request, value));
+                        case Value(Object value) ->
+                                new Value(new Encoding(this).decoded(request, value));
                         default -> meaning;
                     };
         }
@@ -102,7 +104,7 @@ public final class AnswerTable {
             said(Status.DONE);
         }
         if (row.isConditional() || meaning == Status.UNKNOWN) {
-            meaning = withSideFields(request, answer, meaning);
+            meaning = SideField.readAll(this, request, answer, meaning);
         }
         boolean error = meaning == Status.UNKNOWN || meaning == Status.REFUSED;
         return switch (rules.convention) {
@@ -117,72 +119,6 @@ public final class AnswerTable {
         if (suggested.size() < MAX_SUGGESTED) {
             suggested.add(new SecondReading(f, rule, weight));
         }
-    }
-
-    /// A value that was read. One that nobody wrote may be bytes, or stand for nothing, as Go's zero values do.
-    private @Nullable Object decoded(Request request, @Nullable Object value) {
-        if (row == Row.ID) {
-            return id(value);
-        }
-        if (rules.convention.equals("bytes")) {
-            return Bytes.decoded(value);
-        }
-        if (value != null && !request.isValue(value)) {
-            Object text = Bytes.decoded(value);
-            if (value.equals("") || value.equals(0L) || value.equals(-1L)) {
-                suggest(Weight.USUAL, "=" + UserRules.spelling(value) + ":absent");
-            } else if (!value.equals(text)
-                    && (request.isValue(text) || request.isValue(Status.bare(text)))) {
-                suggest(Weight.USUAL, "=bytes");
-            }
-        }
-        return value;
-    }
-
-    /// One driver answers an id as 7, and another as "7".
-    private @Nullable Object id(@Nullable Object value) {
-        if (value instanceof List<?> ids
-                && ids.stream().map(Status::bare).allMatch(Long.class::isInstance)) {
-            return ids.stream().map(this::id).toList();
-        }
-        if (value instanceof String text && Status.bare(text) instanceof Long number) {
-            if (rules.convention.equals("number")) {
-                return number;
-            }
-            if (f.equals("generate") && text.equals(number.toString())) {
-                suggest(Weight.STRONG, "=number");
-            }
-        }
-        return value;
-    }
-
-    private Meaning withSideFields(Request request, @Nullable Object answer, Meaning usual) {
-        Fields fields = Fields.of(answer instanceof Map<?, ?> map ? map : Map.of());
-        Map<String, @Nullable Object> parts = UserRules.parts(answer);
-        parts.put("", answer);
-        boolean done = usual == Status.DONE || usual instanceof Changed;
-        Meaning meaning = usual;
-        for (String path : parts.keySet()) {
-            Object part = parts.get(path);
-            String role = rules.sides.get(path);
-            if (role == null) {
-                if (rules.sides.isEmpty()
-                        && !rules.names(path.split("\\.", 2)[0])
-                        && Wrapping.isScalar(part)
-                        && rules.outcome(path, part) == null) {
-                    new SideField(path, part).suggest(this, request, fields, usual);
-                }
-            } else if (role.equals("token")) {
-                if (done && Status.bare(part) instanceof Long token) {
-                    meaning = new Value(Map.of("token", token));
-                }
-            } else if (usual == Status.MISMATCH) {
-                meaning = new Found(part);
-            } else if (done && !role.equals("actual")) {
-                meaning = role.equals("old") ? found(request, part) : left(request, part);
-            }
-        }
-        return meaning;
     }
 
     /// The meaning of a return without an answer.
@@ -360,7 +296,7 @@ public final class AnswerTable {
     }
 
     /// The answer is what the key held before.
-    private Meaning found(Request request, @Nullable Object value) {
+    Meaning found(Request request, @Nullable Object value) {
         if (row == Row.DELETE) {
             return new Value(value);
         }
@@ -370,7 +306,7 @@ public final class AnswerTable {
     }
 
     /// The answer is what the key holds afterwards.
-    private static Meaning left(Request request, @Nullable Object value) {
+    static Meaning left(Request request, @Nullable Object value) {
         return request.isReplacement(value) ? Status.DONE : new Found(value);
     }
 

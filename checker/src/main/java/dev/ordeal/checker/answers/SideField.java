@@ -1,6 +1,7 @@
 package dev.ordeal.checker.answers;
 
 import dev.ordeal.checker.answers.SecondReading.Weight;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A part of an answer that the table passes over, and that may say more than the rest: the `epoch` of a lock, the `prev` of a `cas`.
@@ -14,6 +15,40 @@ public record SideField(String path, @Nullable Object value) {
     private static final String FOUND = BEFORE + "|current(val(ue)?)?";
     private static final String INCIDENTAL =
             "key|node|server|owner|client|holder|reason|message|msg|ttl|ts|.*time(stamp|out)?|.*[mn]s|expir.*|took|latency|attempts?|retries|(member|cluster|request|lease)id|raftterm";
+
+    /// The meaning of an answer under the user's rules for such fields.
+    static Meaning readAll(
+            AnswerTable table, Request request, @Nullable Object answer, Meaning usual) {
+        Fields fields = Fields.of(answer instanceof Map<?, ?> map ? map : Map.of());
+        Map<String, @Nullable Object> parts = UserRules.parts(answer);
+        parts.put("", answer);
+        boolean done = usual == Status.DONE || usual instanceof Meaning.Changed;
+        Meaning meaning = usual;
+        for (String path : parts.keySet()) {
+            Object part = parts.get(path);
+            String role = table.rules.sides.get(path);
+            if (role == null) {
+                if (table.rules.sides.isEmpty()
+                        && !table.rules.names(path.split("\\.", 2)[0])
+                        && Wrapping.isScalar(part)
+                        && table.rules.outcome(path, part) == null) {
+                    new SideField(path, part).suggest(table, request, fields, usual);
+                }
+            } else if (role.equals("token")) {
+                if (done && Status.bare(part) instanceof Long token) {
+                    meaning = new Meaning.Value(Map.of("token", token));
+                }
+            } else if (usual == Status.MISMATCH) {
+                meaning = new Meaning.Found(part);
+            } else if (done && !role.equals("actual")) {
+                meaning =
+                        role.equals("old")
+                                ? table.found(request, part)
+                                : AnswerTable.left(request, part);
+            }
+        }
+        return meaning;
+    }
 
     /// Whether a field of a line belongs to its answer. Lines have many others, so here only the usual names count.
     public boolean belongsToAnswer(boolean ofLock) {
@@ -34,7 +69,7 @@ public record SideField(String path, @Nullable Object value) {
     }
 
     /// Tells the table what else this field may say about an answer with this meaning.
-    void suggest(AnswerTable table, Request request, Fields answer, Meaning meaning) {
+    private void suggest(AnswerTable table, Request request, Fields answer, Meaning meaning) {
         String field = path.isEmpty() ? "" : "." + path;
         if ((meaning == Status.UNKNOWN || (meaning == Status.REFUSED && table.row.isConditional()))
                 && mayBeARefusal()) {

@@ -48,7 +48,7 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
         }
         return switch (answer) {
             case Map<?, ?> node when "Buffer".equals(node.get("type")) ->
-                    new Bare(Bytes.decoded(node.get("data")));
+                    new Bare(Encoding.text(node.get("data")));
             case Map<?, ?> map -> map(map, Fields.of(map).without(rules.roles.keySet()));
             case List<?> list -> list(list);
             case null, default -> new Bare(answer);
@@ -401,7 +401,7 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
             return row;
         }
         if ("Buffer".equals(named.get("type"))) {
-            return Bytes.decoded(named.get("data"));
+            return Encoding.text(named.get("data"));
         }
         Fields columns = Fields.of(named);
         if (columns.has(Fields.VALUE)) {
