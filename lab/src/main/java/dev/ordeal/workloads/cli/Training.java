@@ -14,9 +14,7 @@ final class Training {
         List<String> check = new ArrayList<>(List.of("check", "--model", "register"));
         check.addAll(List.of(files).subList(0, files.length - 1));
         List<String> run = List.of("run", "--system", files[files.length - 1]);
-        for (List<String> command : List.of(check, run)) {
-            var unused = Ordeal.withoutPicocli(command);
-        }
+
         if (Boolean.getBoolean("ordeal.training.runs")) {
             // The simulator needs nothing of this machine, and nearly the same classes.
             String results = Path.of(files[0]).resolveSibling("results").toString();
@@ -37,6 +35,10 @@ final class Training {
                             "--results",
                             results);
             var unused = LinuxCluster.whyNot();
+        }
+        // Last, because a usual check hides the tested systems from its thread.
+        for (List<String> command : List.of(check, run)) {
+            var unused = Ordeal.withoutPicocli(command);
         }
     }
 }
