@@ -13,8 +13,6 @@ import java.util.regex.Pattern;
 /// @param choices the usual value first
 /// @param values those of one run
 record Settings(SortedMap<String, List<String>> choices, SortedMap<String, String> values) {
-    static final Settings NONE = new Settings(new TreeMap<>(), new TreeMap<>());
-
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{|\\{setting:([^{}]*)}");
 
     /// @param chosen the others are as usual

@@ -123,7 +123,7 @@ record Branching(Scenario plan, Attempt run, Predicate<Scenario> isBad, BooleanS
                                 new Inevitability.Line(
                                         struck.timeNanos(),
                                         String.join(", ", struck.nodes()),
-                                        "fault " + struck.fault().fault()));
+                                        "fault " + struck.fault().fault() + cuts(struck)));
         Stream<Inevitability.Line> events =
                 run.events().stream()
                         .sorted(
@@ -142,5 +142,13 @@ record Branching(Scenario plan, Attempt run, Predicate<Scenario> isBad, BooleanS
                 .limit(MOST_EVENTS)
                 .sorted(Comparator.comparingLong(Inevitability.Line::atNanos))
                 .toList();
+    }
+
+    private static String cuts(NemesisEvent.FaultInjected struck) {
+        return struck.cut().isEmpty()
+                ? ""
+                : struck.cut().stream()
+                        .map(link -> link.from() + "→" + link.to())
+                        .collect(Collectors.joining(", ", ": cuts ", ""));
     }
 }

@@ -50,7 +50,12 @@ record Inquest(Tries tries, Exploration.Listener listener, BooleanSupplier isInt
             return recorded(found, null);
         }
         Predicate<Attempt> showsIt = sameViolation(first.outcome().judgement());
-        Scenario shrunk = shrink(trimmed(found, first, showsIt), showsIt, nodeCounts, triesBefore);
+        Scenario shrunk =
+                shrink(
+                        ending(trimmed(found, first, showsIt), showsIt),
+                        showsIt,
+                        nodeCounts,
+                        triesBefore);
         return recorded(shrunk, moment(shrunk, showsIt)).or(() -> recorded(found, null));
     }
 
@@ -82,6 +87,15 @@ record Inquest(Tries tries, Exploration.Listener listener, BooleanSupplier isInt
                         + Stretch.MILLI;
         Scenario shorter = found.until(Math.clamp(end, 1, found.spec().time().toNanos()));
         return attempt(shorter).filter(showsIt).isPresent() ? shorter : found;
+    }
+
+    private Scenario ending(Scenario plan, Predicate<Attempt> showsIt) {
+        long deadline = System.nanoTime() + LONGEST.toNanos() / 2;
+        return Endings.of(plan).stream()
+                .takeWhile(ending -> System.nanoTime() - deadline < 0)
+                .filter(ending -> attempt(ending).filter(showsIt).isPresent())
+                .findFirst()
+                .orElse(plan);
     }
 
     private Scenario shrink(

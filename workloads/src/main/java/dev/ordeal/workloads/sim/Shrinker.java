@@ -369,6 +369,7 @@ public final class Shrinker {
         take(
                 IntStream.of(1, nodes, 2 * nodes)
                         .filter(fewer -> fewer < best.spec().clients())
+                        .filter(fewer -> fewer >= nodes || !best.spec().workload().readsEveryNode())
                         .mapToObj(fewer -> best.withClients(fewer)));
     }
 

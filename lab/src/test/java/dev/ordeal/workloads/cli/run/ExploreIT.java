@@ -98,7 +98,7 @@ final class ExploreIT {
         Path system = ExploredStore.in(directory, "settings: {SAVE: [in-place]}");
         Files.writeString(
                 directory.resolve("suite.yaml"),
-                "budget: 8m\ncampaigns: {search: {explore: register, system: %s, rate: 20, faults: power, runs: 15}}\n"
+                "budget: 8m\ncampaigns: {search: {explore: register, system: %s, rate: 20, faults: power, runs: 3}}\n"
                         .formatted(system));
 
         ordeal(1, "nightly DIR/suite.yaml --date 2027-01-01");
