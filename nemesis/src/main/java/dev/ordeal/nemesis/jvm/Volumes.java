@@ -121,7 +121,7 @@ final class Volumes {
         } else if (Files.isDirectory(from)) {
             Files.setAttribute(Files.createDirectories(to), "unix:mode", mode(from) | 0700);
             for (Path entry : entries(from)) {
-                String name = entry.getFileName().toString();
+                Path name = entry.getFileName();
                 copyPart(entry, to.resolve(name), target + "/" + name, kind);
             }
         }
@@ -135,8 +135,11 @@ final class Volumes {
         }
         boolean isOnTheWay =
                 Stream.concat(targets(), Stream.of(container.workingDirectory()))
-                        .anyMatch(other -> Path.of(other).startsWith(target));
-        if (kind != Kind.DATA && !isOnTheWay && isLarge(from)) {
+                        .anyMatch(other -> (other + "/").startsWith(target + "/"));
+        if (kind != Kind.DATA
+                && !isOnTheWay
+                && !Files.isSymbolicLink(from)
+                && (!Files.isReadable(from) || isLarge(from))) {
             mounts.put(target, new Mount(from, target, false));
         } else {
             copy(from, to, target, kind);
@@ -198,8 +201,8 @@ final class Volumes {
                                     .mapToLong(file -> file.toFile().length())
                                     .sum()
                             > MOST_BYTES;
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
+        } catch (UncheckedIOException unreadable) {
+            return true; // Such as the data that a real container has left.
         }
     }
 

@@ -2,6 +2,7 @@ package dev.ordeal.systems.image;
 
 import dev.ordeal.nemesis.cluster.ResultsDirectories;
 import dev.ordeal.systems.fetch.Commands;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 
 /// Gets images from the command `docker`, or from `podman`.
 record Engine(String program, ImageCache cache) {
+    /// How many directories down in a build's context results are looked for.
+    private static final int DEEPEST_RESULTS = 4;
+
     /// Empty if none answers.
     static Optional<Engine> find(ImageCache cache) {
         return Stream.of("docker", "podman")
@@ -80,8 +84,11 @@ record Engine(String program, ImageCache cache) {
         }
         try (ImageCache.Scratch scratch = cache.scratch()) {
             Path id = scratch.path().resolve("id");
-            Path context = scratch.path().resolve("context");
-            linkWithoutResults(build.context().toRealPath(), context);
+            Path context = build.context().toRealPath();
+            if (hasResults(context, DEEPEST_RESULTS)) {
+                context = scratch.path().resolve("context");
+                linkWithoutResults(build.context().toRealPath(), context);
+            }
             Path dockerfile =
                     build.dockerfile().startsWith(build.context())
                             ? context.resolve(build.context().relativize(build.dockerfile()))
@@ -103,6 +110,15 @@ record Engine(String program, ImageCache cache) {
             // Not its command line, whose arguments may be secrets.
             throw new IOException(build.dockerfile() + " cannot be built: " + e.lastWords());
         }
+    }
+
+    private static boolean hasResults(Path directory, int depth) {
+        File[] below = depth == 0 ? null : directory.toFile().listFiles(File::isDirectory);
+        return below != null
+                && Stream.of(below)
+                        .map(File::toPath)
+                        .anyMatch(path ->
+                                ResultsDirectories.isOne(path) || hasResults(path, depth - 1));
     }
 
     /// With the results of earlier runs, `COPY . .` would give another image each time.

@@ -4,6 +4,8 @@ import dev.ordeal.nemesis.system.Container.Owner;
 import dev.ordeal.systems.image.Layer.Entry;
 import dev.ordeal.systems.image.Layer.EntryType;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -135,7 +137,7 @@ final class FileTree {
         if (inode.content != null) {
             Files.createLink(path, inode.content);
         } else if (entry.type() == EntryType.SYMLINK) {
-            Files.createSymbolicLink(path, Path.of(entry.target()));
+            Files.createSymbolicLink(path, utf8(entry.target()));
         } else {
             Files.setAttribute(
                     entry.type() == EntryType.FILE
@@ -147,7 +149,20 @@ final class FileTree {
     }
 
     private static Path place(Path root, String path) {
-        return Path.of(root + path);
+        return path.isEmpty() ? root : root.resolve(utf8(path.substring(1)));
+    }
+
+    /// Most images have a certificate with a name beyond ASCII. Only a URI makes such a path in any locale.
+    private static Path utf8(String name) {
+        if (name.chars().allMatch(character -> character < 0x80)) {
+            return Path.of(name);
+        }
+        String encoded =
+                URLEncoder.encode(name.replaceFirst("^/+", ""), StandardCharsets.UTF_8)
+                        .replace("+", "%20")
+                        .replace("%2F", "/");
+        Path absolute = Path.of(URI.create("file:///" + encoded));
+        return name.startsWith("/") ? absolute : absolute.subpath(0, absolute.getNameCount());
     }
 
     private static Inode plain(EntryType type, String target) {

@@ -4,7 +4,6 @@ import dev.ordeal.nemesis.system.Container.Owner;
 import dev.ordeal.systems.image.Layer.EntryType;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -64,13 +63,7 @@ public record UnpackedImage(Path root, Index index) {
                     point.path,
                     tree.require(point.path, point.isFile ? EntryType.FILE : EntryType.DIRECTORY));
         }
-        try {
-            tree.writeTo(directory.resolve("root"));
-        } catch (InvalidPathException e) {
-            throw new IOException(
-                    "it has file names beyond ASCII, for which Ordeal needs a locale such as LC_ALL=C.UTF-8",
-                    e);
-        }
+        tree.writeTo(directory.resolve("root"));
         Accounts accounts = new Accounts(tree.text("/etc/passwd"), tree.text("/etc/group"));
         ImageCache.JSON.writeValue(
                 directory.resolve("index.json").toFile(),

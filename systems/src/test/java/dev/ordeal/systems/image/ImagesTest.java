@@ -125,4 +125,13 @@ final class ImagesTest {
                 .isEqualTo(new Accounts.User(new Owner(99, 50), List.of(50), "/"));
         assertThatThrownBy(() -> accounts.user("ap")).hasMessageContaining("no user \"ap\"");
     }
+
+    @Test
+    void namesBeyondAsciiNeedNoLocale() throws IOException {
+        Path root = unpack(save("certs/fő 1+.crt=text\netc/link->../certs/fő 1+.crt")).root();
+
+        assertThat(root.resolve("etc/link")).hasContent("text");
+        assertThat(root.resolve("etc/link").toRealPath().toUri().getRawPath())
+                .endsWith("/f%C5%91%201+.crt");
+    }
 }

@@ -64,7 +64,7 @@ public final class TestImage {
 
     private static byte[] layer(String entries) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes, "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             for (String line : entries.lines().toList()) {
                 String[] owned = line.split(" @", 2);
