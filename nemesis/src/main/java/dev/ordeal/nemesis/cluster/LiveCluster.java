@@ -146,6 +146,7 @@ public final class LiveCluster implements Cluster {
                                     .forEach(node -> watch.of(node).started());
                             watch.open();
                             reachInOrder(first);
+                            host.afterFirstStart();
                         })
                 .thenCompose(reached -> faults.tryOutClocks(first))
                 .thenCompose(clocks -> workers.ask(this::prepareSystem));

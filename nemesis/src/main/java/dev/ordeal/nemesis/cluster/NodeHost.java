@@ -101,6 +101,9 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// Brings `node.log` up to date, if the node does not write it itself. Unless `all` lines are needed, it may be seconds old.
     default void fetchLog(NodeId node, boolean all) {}
 
+    /// All nodes are ready for the first time, and no client has called one.
+    default void afterFirstStart() {}
+
     /// Whether it writes `node.log.times` itself, because it knows when each line was printed.
     default boolean timesLogs() {
         return false;

@@ -5,8 +5,6 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.cluster.Supervisor;
-import dev.ordeal.nemesis.system.Container;
-import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Services;
@@ -15,24 +13,17 @@ import dev.ordeal.virtual.agent.points.JvmEquipment;
 import dev.ordeal.virtual.kernel.process.UsedFiles;
 import dev.ordeal.virtual.world.Equipment;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListMap;
 
 /// Runs programs of any kind as nodes, each on a simulated machine with an address, a disk and a clock of its own.
 final class LinuxHost extends VirtualHost {
-    /// How long a [job][FromImages.Job] may take.
-    private static final Duration JOB_LIMIT = Duration.ofMinutes(10);
-
-    /// Of the machines that run images.
-    private final Map<NodeId, Volumes> volumes = new ConcurrentSkipListMap<>();
+    private final ImageMachines images = new ImageMachines(spec, this);
 
     private final Supervisor supervisor = new LinuxSupervisor();
 
@@ -72,7 +63,7 @@ final class LinuxHost extends VirtualHost {
     }
 
     /// Not in the folder of the nodes, where everything belongs to the record.
-    private Path beside(String name) {
+    Path beside(String name) {
         return spec.directory().resolveSibling("machines").resolve(name);
     }
 
@@ -80,12 +71,12 @@ final class LinuxHost extends VirtualHost {
         return linuxMachine(node, directory(node));
     }
 
-    private Machine linuxMachine(NodeId node, Path directory) {
+    Machine linuxMachine(NodeId node, Path directory) {
         List<String> properties = List.of("-D" + JavaProgram.SIMULATED + "=true");
         Equipment forJvms = Machine.outside(() -> new JvmEquipment(spec.seed(), properties));
         Machine machine =
                 new Machine(node.name(), directory, view(node), beside(node.name()), forJvms);
-        Volumes image = volumes.get(node);
+        Volumes image = images.volumesOf(node.name());
         if (image != null) {
             machine.runs(image);
             return machine;
@@ -101,62 +92,17 @@ final class LinuxHost extends VirtualHost {
     @Override
     public void prepare(NodeId node) {
         super.prepare(node);
-        if (spec.system() instanceof FromImages system) {
-            simulation().world.net.host(node.name()).aliases.addAll(system.aliases(node));
-            addVolumes(node, system.container(node), directory(node));
-        }
+        images.prepare(node);
     }
 
-    private void addVolumes(NodeId machine, Container container, Path directory) {
-        Path beside = beside(machine.name());
-        volumes.put(
-                machine,
-                Machine.outside(() ->
-                        ClusterException.attempt(
-                                "copy the volumes of " + machine,
-                                () -> new Volumes(container, directory.resolve("data"), beside))));
-    }
-
-    /// Its log is beside the directories of the nodes.
-    private void runOnce(FromImages.Job job) {
-        NodeId name = job.machine();
-        if (volumes.containsKey(name)) {
-            return;
-        }
-        Path directory = beside(name + ".own");
-        addVolumes(name, job.container(), directory);
-        emptyTmpfs(name);
-        Shell shell =
-                new SimulatedShell(linuxMachine(name, directory), program -> Variables.inImage());
-        Shell.Job command =
-                new Shell.Job(job.launch().command(), job.launch().environment(), directory);
-        Shell.Exit exit =
-                ClusterException.attempt("run " + name, () -> shell.run(command, JOB_LIMIT));
-        Path log = spec.directory().resolve(name + ".log");
-        String printed = exit.output() + exit.errors();
-        Program.append(log, printed);
-        if (exit.code() != 0) {
-            String end =
-                    exit.code() == Shell.Exit.TIMED_OUT
-                            ? "did not end"
-                            : "ended with exit code " + exit.code();
-            throw new ClusterException(
-                    "%s, which others wait for, %s: %s (%s)"
-                            .formatted(
-                                    name, end, printed.strip().replaceFirst("(?s).*\n", ""), log));
-        }
-    }
-
-    private void emptyTmpfs(NodeId machine) {
-        Volumes unused = Machine.outside(Objects.requireNonNull(volumes.get(machine))::emptyTmpfs);
+    @Override
+    public void afterFirstStart() {
+        images.syncDisks();
     }
 
     @Override
     Program start(NodeId node, Launch launch, Path log) {
-        if (spec.system() instanceof FromImages system) {
-            system.jobsBefore(node).forEach(this::runOnce);
-            emptyTmpfs(node);
-        }
+        images.beforeStart(node);
         Machine machine = linuxMachine(node);
         Installation installation = installation(launch);
         installation.folders().forEach((view, folder) -> machine.shows(folder, view));
@@ -211,7 +157,7 @@ final class LinuxHost extends VirtualHost {
         Set<String> files = new TreeSet<>();
         UsedFiles.of(simulation().world.net)
                 .forEach((machine, path) -> {
-                    Volumes image = volumes.get(new NodeId(machine));
+                    Volumes image = images.volumesOf(machine);
                     (image == null ? Optional.of(path) : image.usersFile(path))
                             .ifPresent(files::add);
                 });

@@ -122,6 +122,10 @@ final class ComposeIT {
     @Test
     void theFixedShopIsValidAfterAJobAndPowerFailures() throws Exception {
         Path directory = copyOfShop("fixed");
+        replace(
+                directory.resolve("start-redis.sh"),
+                "chown",
+                "[ -d /data/appendonlydir ] || echo unsynced >/data/settings; grep -q unsynced /data/settings; chown");
         Path compose = directory.resolve("docker-compose.yml");
         replace(
                 compose,
