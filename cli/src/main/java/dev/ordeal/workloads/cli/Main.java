@@ -22,6 +22,7 @@ import dev.ordeal.workloads.cli.run.MergeCommand;
 import dev.ordeal.workloads.cli.run.ReplayCommand;
 import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.run.ShrinkCommand;
+import dev.ordeal.workloads.cli.terminal.BinaryOutput;
 import dev.ordeal.workloads.cli.terminal.CommandSource;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.Output;
@@ -29,6 +30,7 @@ import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +62,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "%nTo begin with:%n",
         footer = {"", "Start with: ordeal run register --faults partition,kill,pause --time 30s"})
-public final class Main {
+public final class Main implements BinaryOutput {
     /// In the order in which the help lists them, before the commands of other jars.
     private static final Class<?>[] COMMANDS = {
         InitCommand.class,
@@ -290,5 +292,10 @@ public final class Main {
             message = message.replaceFirst(words.getKey(), words.getValue());
         }
         return message;
+    }
+
+    @Override
+    public PrintStream binaryOutput() {
+        return System.out;
     }
 }

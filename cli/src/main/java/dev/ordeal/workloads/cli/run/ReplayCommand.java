@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.workloads.cli.terminal.BinaryOutput;
 import dev.ordeal.workloads.cli.terminal.Clusters;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.RunPath;
@@ -159,10 +160,12 @@ public final class ReplayCommand extends OrdealCommand {
         }
         Optional<RunDirectory> original = Plans.runOf(plan);
         if (exec != null && at != null) {
+            BinaryOutput root = (BinaryOutput) commandLine().getCommandSpec().root().userObject();
             return new ReplayExec(
                             scenario,
                             original.orElse(null),
                             new NodeVisit(nanos(at), exec, command),
+                            root.binaryOutput(),
                             err())
                     .carryOut(record.nodeOptions());
         }

@@ -11,6 +11,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.NodeOptions;
 import dev.ordeal.workloads.session.VisitedRun;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param recorded null if there is only a plan
 record ReplayExec(
-        Scenario scenario, @Nullable RunDirectory recorded, NodeVisit visit, PrintWriter err) {
+        Scenario scenario,
+        @Nullable RunDirectory recorded,
+        NodeVisit visit,
+        PrintStream out,
+        PrintWriter err) {
     /// As `timeout` and shells have them.
     private static final int TIMED_OUT = 124;
 
@@ -80,8 +85,8 @@ record ReplayExec(
     }
 
     private int print(Path output, Shell.Exit exit) throws IOException {
-        Files.copy(output, System.out);
-        System.out.flush();
+        Files.copy(output, out);
+        out.flush();
         exit.errors().lines().forEach(err::println);
         if (exit.code() == Shell.Exit.TIMED_OUT) {
             err.println(
