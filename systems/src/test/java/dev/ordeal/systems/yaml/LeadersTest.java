@@ -35,7 +35,11 @@ final class LeadersTest {
 
     private Leaders leaders() {
         return new Leaders(
-                new Question(false, List.of(), new UserCommands(folder, new Settings(new TreeMap<>(), new TreeMap<>()))), null);
+                new Question(
+                        false,
+                        List.of(),
+                        new UserCommands(folder, new Settings(new TreeMap<>(), new TreeMap<>()))),
+                null);
     }
 
     /// n2 answers; its addresses are 10.0.0.2:8002 and 10.0.0.2:7002.
