@@ -39,6 +39,11 @@ public interface Explorable {
         throw new IOException("there is no chore " + chore);
     }
 
+    /// Whether a chore takes away what the clients of a workload need, so that a search leaves it out there.
+    default boolean spoils(String chore, String workload) {
+        return false;
+    }
+
     /// Where it bears more or less than is usual: by a kind of fault, a fault such as `disk:full`, or [#FIRST_START].
     default Map<String, Boolean> tolerates() {
         return Map.of();

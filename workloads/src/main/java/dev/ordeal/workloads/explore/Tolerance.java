@@ -49,7 +49,7 @@ public final class Tolerance {
     public static List<Fault> faults(RunSpec spec) {
         TestedSystem system = system(spec);
         List<Fault> candidates =
-                Stream.concat(Faults.all().stream(), ofSearch(system))
+                Stream.concat(Faults.all().stream(), ofSearch(spec))
                         .filter(fault -> spec.nodes() > 1 || !(fault instanceof Partition))
                         .flatMap(fault -> borne(system, fault))
                         .toList();
@@ -64,7 +64,7 @@ public final class Tolerance {
         for (String item : text.split(",", -1)) {
             TestedSystem system = system(spec);
             List<Fault> meant =
-                    ofSearch(system).filter(fault -> names(fault).contains(item.strip())).toList();
+                    ofSearch(spec).filter(fault -> names(fault).contains(item.strip())).toList();
             meant = meant.isEmpty() ? Faults.parse(item, system) : meant;
             List<Fault> possible = LiveClusters.possible(spec.cluster(), system, meant);
             faults.addAll(possible.isEmpty() ? meant : possible);
@@ -80,10 +80,13 @@ public final class Tolerance {
         return Explorable.of(system).tolerates().getOrDefault(Explorable.FIRST_START, true);
     }
 
-    private static Stream<Fault> ofSearch(TestedSystem system) {
+    private static Stream<Fault> ofSearch(RunSpec spec) {
+        Explorable system = Explorable.of(system(spec));
         return Stream.concat(
                 Faults.ofSearch().stream(),
-                Explorable.of(system).chores().stream().map(Chore::new));
+                system.chores().stream()
+                        .filter(chore -> !system.spoils(chore, spec.workload().name()))
+                        .map(Chore::new));
     }
 
     /// The fault itself if all services bear it; otherwise it is aimed at those that do.

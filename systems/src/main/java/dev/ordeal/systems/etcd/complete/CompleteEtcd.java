@@ -99,6 +99,12 @@ public final class CompleteEtcd extends Etcd
         return EtcdChores.NAMES;
     }
 
+    /// A watch cannot begin at a revision that was compacted.
+    @Override
+    public boolean spoils(String chore, String workload) {
+        return workload.equals("watch") && !chore.equals("defragment");
+    }
+
     @Override
     public void doChore(String chore, Placement node, Duration timeout) throws IOException {
         new EtcdChores(new JsonApi(node.address(CLIENT), "/v3/", "/v3beta/"), timeout)
