@@ -83,7 +83,7 @@ final class SparkIT {
     }
 
     /// Two clusters and Spark share the machine. Under the usual load, a busy one answers too little in time for a verdict.
-@Test
+    @Test
     void carriesOutRunsOnRealNodes() throws IOException {
         String runs =
                 "run ids --nodes 3 --time 10s --rate 20 --clients 30 --timeout 20s --seeds 1..2 --master local-cluster[2,1,1024] --results ";
