@@ -32,6 +32,9 @@ final class Planner {
     private static final List<Integer> NODE_COUNTS =
             List.of(3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 4, 1, 1);
 
+    /// So many tries are brief, because a shallow bug is then cheap to find and to shrink.
+    private static final int BRIEF_TRIES = 16;
+
     private static final int NEW_TAILS_PERCENT = 25;
     private static final int BURSTS_PERCENT = 70;
     private static final int FIRST_START_PERCENT = 12;
@@ -102,6 +105,15 @@ final class Planner {
             Candidate finding =
                     new Candidate(space.around(), space.around().spec().time().toNanos());
             return index == surveys() ? finding : variant(finding, dice);
+        }
+        if (index < BRIEF_TRIES) {
+            Candidate whole = fresh(dice);
+            return new Candidate(
+                    whole.whole(),
+                    space.either(
+                            Space.Part.TIME,
+                            whole.endNanos(),
+                            Math.min(whole.endNanos(), 4 * electionNanos)));
         }
         return dice.percent(NEW_TAILS_PERCENT)
                 ? newTail(dice).orElseGet(() -> fresh(dice))
