@@ -483,7 +483,7 @@ public final class Main implements Callable<Integer> {
             case IllegalArgumentException wrong -> fail(wrong.getMessage());
             case FileSystemException file ->
                     fail(
-                            "cannot use %s%s: check that its folder exists, and that this user may write there"
+                            "cannot use %s%s: check that its directory exists, and that this user may write there"
                                     .formatted(
                                             file.getFile(),
                                             file.getReason() == null

@@ -60,7 +60,7 @@ final class SmallFile {
             throw damaged(
                     "it belongs to another node than "
                             + directory.owner()
-                            + " (check the folder and the name of the node first)");
+                            + " (check the directory and the name of the node first)");
         }
         return Optional.of(text.substring(whose.length()));
     }
