@@ -75,6 +75,13 @@ public final class CompleteEtcd extends Etcd
                         List.of("1000", "1")));
     }
 
+    /// After a power failure between the creation of its WAL and the fsync of its first entries, a single node knows no members and never
+    /// leads. Nothing was acknowledged by then, and every long search would end undecided.
+    @Override
+    public Map<String, Boolean> tolerates() {
+        return Map.of(FIRST_START, false);
+    }
+
     @Override
     public TestedSystem withSettings(Map<String, String> values) {
         return new CompleteEtcd(mode, new TreeMap<>(values));
