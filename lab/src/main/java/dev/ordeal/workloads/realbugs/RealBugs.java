@@ -222,7 +222,7 @@ public final class RealBugs {
                                     "https://github.com/nats-io/nats-architecture-and-design/blob/main/adr/ADR-31.md",
                                     NATS.of("nats:direct-reads"),
                                     NATS)
-                            .bySeedOfPrograms(2, "partition", Duration.ofSeconds(5)),
+                            .bySeedOfPrograms(7, "partition", Duration.ofSeconds(5)),
                     new RealBug(
                                     "nats-power",
                                     "a stream is gone after all its servers have lost their power",
@@ -255,7 +255,7 @@ public final class RealBugs {
                                     RATIS.of("ratis:stale-reads"),
                                     RATIS)
                             // It cuts off a follower. A leader answers stale reads in both modes.
-                            .bySeed(2, "partition:one", Duration.ofSeconds(3)),
+                            .bySeed(3, "partition:one", Duration.ofSeconds(3)),
                     new RealBug(
                                     "sofa-jraft-local-reads",
                                     "a member that does not ask for the read index answers from its own state",
