@@ -85,7 +85,13 @@ final class JvmRunIT {
         try (Stream<Path> kept = Files.list(folder.resolve("results/runs"))) {
             assertThat(kept)
                     .hasSize(
-                            (int) out.toString().lines().filter(l -> l.matches("seed .*")).count());
+                            (int)
+                                    out.toString()
+                                            .lines()
+                                            .filter(l ->
+                                                    l.matches(
+                                                            "seed [0-9]+: (valid|violated|undecided).*"))
+                                            .count());
         }
     }
 
