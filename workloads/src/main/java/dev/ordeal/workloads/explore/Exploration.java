@@ -29,6 +29,9 @@ public final class Exploration {
         /// Begins the recorded run of a violated plan.
         Session begin(Scenario scenario);
 
+        /// Hears of the file with the whole plan of the next finding. A shrunk one has too few operations to show that a fix holds.
+        default void keptPlan(String file) {}
+
         /// Takes a finding, and tells whether the search goes on.
         boolean found(Scenario shrunk, RunDirectory run, JudgedRun judged);
     }
@@ -174,6 +177,7 @@ public final class Exploration {
                         Summary.of(result.judged().judgement()).sentence(),
                         result.run().path().toString(),
                         cpuSeconds));
+        listener.keptPlan(String.valueOf(journal.planOf(index)));
         return listener.found(result.plan(), result.run(), result.judged());
     }
 

@@ -23,6 +23,7 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     private final List<String> command;
     private final PrintWriter messages;
     private final ProgressLine line;
+    private String wholePlan = "";
 
     /// @param command the arguments of another search of this system
     SearchPrinter(RecordOptions record, boolean keepGoing, List<String> command) {
@@ -68,11 +69,14 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
         messages.println(
                 "to test a fix: "
                         + Program.command(
-                                Stream.concat(
-                                                command.stream(),
-                                                Stream.of("--around", run.plan().toString()))
+                                Stream.concat(command.stream(), Stream.of("--around", wholePlan))
                                         .toList()));
         return keepGoing;
+    }
+
+    @Override
+    public void keptPlan(String file) {
+        wholePlan = file;
     }
 
     private void print(Inevitability moment) {

@@ -60,7 +60,8 @@ final class ExploreIT {
                 .hasSameBinaryContentAs(run.resolve("history.jsonl"));
 
         ExploredStore.in(directory, "environment: {SAVE: rename}");
-        explore(0, "--tries 12 --around " + run);
+        String wholePlan = out.toString().replaceFirst("(?s).* --around (\\S+).*", "$1");
+        explore(0, "--tries 12 --around " + wholePlan);
     }
 
     @Test
@@ -98,7 +99,7 @@ final class ExploreIT {
         Path system = ExploredStore.in(directory, "settings: {SAVE: [in-place]}");
         Files.writeString(
                 directory.resolve("suite.yaml"),
-                "budget: 8m\ncampaigns: {search: {explore: register, system: %s, rate: 20, faults: power, runs: 3}}\n"
+                "budget: 8m\ncampaigns: {search: {explore: register, system: %s, rate: 20, faults: power, runs: 15}}\n"
                         .formatted(system));
 
         ordeal(1, "nightly DIR/suite.yaml --date 2027-01-01");
