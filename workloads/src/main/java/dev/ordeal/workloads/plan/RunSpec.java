@@ -397,4 +397,9 @@ public record RunSpec(
     public boolean onlyReads(int client, int clientNodes) {
         return clients >= 2 * clientNodes && client < clientNodes;
     }
+
+    /// The same where clients connect to every node.
+    public boolean onlyReads(int client) {
+        return onlyReads(client, nodes);
+    }
 }

@@ -31,6 +31,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Reduces a scenario to a smaller one whose simulated run has the same violation: with fewer strikes, operations, keys, clients
 /// and nodes, shorter strikes and calmer conditions. It ends when it can leave out nothing more, or when it reaches a bound. If
@@ -69,7 +70,13 @@ public final class Shrinker {
     public record Bounds(int runs, Duration time) {}
 
     /// The progress of the search: the runs so far, and the smallest scenario with its size.
-    public record Progress(int runs, int strikes, int operations, int nodes, Scenario best) {}
+    public record Progress(
+            int runs, int strikes, int operations, int nodes, @Nullable Scenario best) {
+        /// Only the size.
+        public Progress(int runs, int strikes, int operations, int nodes) {
+            this(runs, strikes, operations, nodes, null);
+        }
+    }
 
     private Shrinker(Scenario original, Simulation.Outcome outcome, Candidates candidates) {
         this.best = original;

@@ -205,7 +205,7 @@ public final class ShrinkCommand extends OrdealCommand {
                 ProgressLine line = new ProgressLine(out())) {
             Predicate<Shrinker.Progress> printed =
                     progress -> {
-                        best.keep(progress.best());
+                        best.keep(Objects.requireNonNull(progress.best()));
                         if (line.isDue()) {
                             line.print(inWords(progress));
                         }
