@@ -1,8 +1,6 @@
 package dev.ordeal.formats;
 
 import dev.ordeal.checker.answers.Fields;
-import dev.ordeal.checker.answers.SideField;
-import dev.ordeal.checker.answers.Status;
 import dev.ordeal.checker.answers.UserRules;
 import dev.ordeal.checker.history.Denial;
 import dev.ordeal.checker.history.FieldNames;
@@ -23,7 +21,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Reads what was asked and answered, where a file has the objects of somebody's own client: `op`, `key`, `value`, `result`, or
@@ -41,34 +38,28 @@ final class Operations {
     private static final String EXPECTED = "expect(ed)?|old(value)?|from|arg1";
 
     private static final String NEW = "new(value)?|to|desired|arg2";
-    private static final String LOCKS = "acquire|lock";
-    private static final String START_REVISION = "(start|from)rev(ision)?";
+
     private static final String TRANSFER = "from|to|amount";
     private static final String VERSION = "ver(sion)?";
     private static final String VALUE = "val(ue)?|v|arg(ument)?|arg1|body|payload|steps|ops|mops";
     private static final String INPUT = "input|request|data";
-    private static final String OUTPUT =
-            "out(put)?|response|result|answer|reply|ret(urn)?val(ue)?|res|resp";
+    private static final String OUTPUT = Fields.OUTPUT;
 
-    /// What drivers answer, where it stands among the other fields.
-    private static final String ROWS = Fields.ROWS + "|" + Fields.CHANGED;
+    /// The fields that say who asked what and when, and the output.
+    private static final String READ_HERE =
+            String.join("|", Envelope.WORDS, F, COMMAND, KEY, VALUE, TRANSFER, INPUT, OUTPUT);
 
     /// The fields that say what was asked and answered.
     static final String CONTENT =
             String.join(
                     "|",
-                    F,
-                    COMMAND,
-                    KEY,
-                    VALUE,
+                    READ_HERE,
                     EXPECTED,
                     NEW,
                     Fields.TOKEN,
-                    START_REVISION,
-                    TRANSFER,
-                    INPUT,
-                    OUTPUT,
-                    ROWS);
+                    Fields.START_REVISION,
+                    Fields.ROWS,
+                    Fields.CHANGED);
 
     private final FieldNames fieldNames = new FieldNames();
     private final StatusFields status = new StatusFields();
@@ -78,9 +69,6 @@ final class Operations {
 
     /// Whether a value and its version are one, as in [dev.ordeal.checker.model.VersionedPut].
     private final boolean versioned;
-
-    /// Whether the model judges the revisions of changes.
-    private final boolean watched;
 
     /// Whether a `put` names a version.
     private boolean conditional;
@@ -93,7 +81,7 @@ final class Operations {
     Operations(Import how) {
         this.names = new OperationNames(how);
         this.versioned = how.model().equals("versioned-put");
-        this.watched = how.model().equals("watch");
+
         this.vocabulary = how.vocabulary();
         this.rules = new OperationNames(how).rules(how.answers());
     }
@@ -107,7 +95,8 @@ final class Operations {
     record Request(String f, @Nullable Object key, @Nullable Object value) {}
 
     /// The response of an operation, of type `ok`, `fail` or `info`; observed if a compare-and-set failed because of another value.
-    record Response(String type, Result value, @Nullable String error, boolean observed) {}
+    record Response(
+            String type, Result value, @Nullable String error, boolean observed, Fields others) {}
 
     /// One of Jepsen's events: the return of an operation, or its call if there is no response.
     static Map<String, @Nullable Object> event(
@@ -123,6 +112,7 @@ final class Operations {
             }
             event.put("error", response.error);
             event.put("observed", response.observed);
+            event.put("fields", response.others);
         } else if (request.value != null) {
             event.put("value", request.value);
         }
@@ -176,7 +166,7 @@ final class Operations {
 
         // The value of a watch is the revision from which it watches.
         if (f.equals("watch")) {
-            value = value == null ? fieldNames.first(asked, START_REVISION) : value;
+            value = value == null ? fieldNames.first(asked, Fields.START_REVISION) : value;
         } else if (vocabulary.denial(f) == Denial.NOTHING) {
             value = null;
         }
@@ -222,24 +212,20 @@ final class Operations {
             fields.putAll(FieldNames.plain(map));
             output = null;
         }
-        Set<String> flags = output == null ? unknownFlags(fields, request) : Set.of();
-        Set<String> sides = sideFields(fields, request);
-        if (!flags.isEmpty() || !sides.isEmpty() || needsTheTable(fields, request)) {
-            Map<String, @Nullable Object> answer = new LinkedHashMap<>(fields);
-            answer.entrySet()
-                    .removeIf(field ->
-                            !isNamed(request, field.getKey())
-                                    && !flags.contains(field.getKey())
-                                    && !sides.contains(field.getKey())
-                                    && !status.knows(field.getKey(), field.getValue()));
-            if (answer(output, fields, request) instanceof Result.Value(Object value)
-                    && (value != null || flags.isEmpty())) {
-                answer.put("result", value);
-            }
-            if (!sides.isEmpty()) {
-                answer.putIfAbsent("ok", true);
-            }
-            return new Response("ok", new Result.Value(answer), null, false);
+        if (!versioned && vocabulary.replies().containsKey(request.f)) {
+            Fields recorded = new Fields(fields);
+            fields =
+                    recorded.only((name, value) ->
+                                    isNamed(request, name)
+                                            || !recorded.isUnusedFlag(name, request.f))
+                            .all();
+        }
+        Fields others =
+                new Fields(fields)
+                        .only((name, value) ->
+                                isNamed(request, name) || !isReadHere(request, name));
+        if (needsTheTable(fields, request)) {
+            return new Response("ok", answer(output, fields, request), null, false, others);
         }
         Said said = status.said(fields);
         Object error = status.error(fields);
@@ -247,7 +233,7 @@ final class Operations {
             unclear.putIfAbsent(String.valueOf(error), line);
         }
         if (said == Said.DONE) {
-            return new Response("ok", answer(output, fields, request), null, false);
+            return new Response("ok", answer(output, fields, request), null, false, others);
         }
         Denial denial =
                 versioned && request.f.equals("put")
@@ -265,14 +251,28 @@ final class Operations {
         boolean observed =
                 denial == Denial.MISMATCH && (said == Said.MISMATCH || said == Said.ABSENT);
         return new Response(
-                said == Said.UNKNOWN ? "info" : "fail", new Result.Unknown(), why, observed);
+                said == Said.UNKNOWN ? "info" : "fail",
+                new Result.Unknown(),
+                why,
+                observed,
+                others);
+    }
+
+    private static boolean isReadHere(Request request, String name) {
+        return Fields.matches(name, READ_HERE)
+                || (request.f.equals("cas") && Fields.matches(name, EXPECTED + "|" + NEW));
     }
 
     private Result answer(
             @Nullable Object output, Map<String, @Nullable Object> fields, Request request) {
-        return output == null
-                ? beside(fields, request)
-                : new Result.Value(withVersion(output, fields));
+        if (output == null && request.f.equals("txn")) {
+            return new Result.Value(request.value);
+        }
+        if (output != null || fieldNames.has(fields, OUTPUT)) {
+            return new Result.Value(withVersion(output, fields));
+        }
+        Object value = request.value == null ? fieldNames.first(fields, VALUE) : null;
+        return value == null ? new Result.Unknown() : new Result.Value(withVersion(value, fields));
     }
 
     /// Whether fields of the line belong to the answer, because the user explains them or they have a second reading.
@@ -289,36 +289,10 @@ final class Operations {
                         && fieldNames.first(fields, OUTPUT) != null;
         return valueAndOk
                 || found
-                || line.hasStatusZero()
+                || (!versioned && Boolean.FALSE.equals(fields.get("done")))
+                || (request.f.equals("cas")
+                        && Long.valueOf(409).equals(line.first("(http)?status(code)?|code")))
                 || fields.keySet().stream().anyMatch(field -> isNamed(request, field));
-    }
-
-    /// Fields such as `won` that may say whether a conditional operation was refused.
-    private Set<String> unknownFlags(Map<String, @Nullable Object> fields, Request request) {
-        Reply reply = vocabulary.replies().get(request.f);
-        if ((reply != Reply.SUCCESS && reply != Reply.GRANT)
-                || new Fields(fields).status() != Status.DONE) {
-            return Set.of();
-        }
-        return fields.entrySet().stream()
-                .filter(field ->
-                        field.getValue() instanceof Boolean
-                                && !known(field, CONTENT)
-                                && !known(field, Envelope.WORDS))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
-    }
-
-    private Set<String> sideFields(Map<String, @Nullable Object> fields, Request request) {
-        Reply reply = vocabulary.replies().get(request.f);
-        if (versioned || (reply != Reply.SUCCESS && reply != Reply.GRANT)) {
-            return Set.of();
-        }
-        return fields.keySet().stream()
-                .filter(name -> fields.get(name) != null && !Fields.matches(name, CONTENT))
-                .filter(name ->
-                        new SideField(name, fields.get(name)).belongsToAnswer(reply == Reply.GRANT))
-                .collect(Collectors.toSet());
     }
 
     private boolean isNamed(Request request, String field) {
@@ -335,42 +309,6 @@ final class Operations {
                 && fieldNames.first(fields, VALUE) != null
                 && FieldNames.plain(response).entrySet().stream()
                         .allMatch(field -> status.knows(field.getKey(), field.getValue()));
-    }
-
-    /// The answer of an operation without an output.
-    private Result beside(Map<String, @Nullable Object> fields, Request request) {
-        Map<String, @Nullable Object> rows = new LinkedHashMap<>(fields);
-        rows.keySet().removeIf(name -> !fieldNames.matches(name, ROWS));
-        Object token = fieldNames.first(fields, Fields.TOKEN);
-        if (request.f.equals("txn")) {
-            return new Result.Value(request.value);
-        }
-        if (fieldNames.matches(request.f, LOCKS) && token != null) {
-            return new Result.Value(Map.of("token", token));
-        }
-        Object revision = watched ? fieldNames.first(fields, Fields.REVISION) : null;
-        if (revision != null && vocabulary.denial(request.f) != Denial.NOTHING) {
-            rows.put("revision", revision);
-        }
-        Object value = request.value == null ? fieldNames.first(fields, VALUE) : null;
-        if (value != null && !fieldNames.has(fields, OUTPUT)) {
-            return new Result.Value(withVersion(value, fields));
-        }
-        if (Reply.usual(request.f) == Reply.TRUTH && saysItIsThere(fields)) {
-            return new Result.Value(true);
-        }
-        boolean counts = !rows.isEmpty() && vocabulary.denial(request.f) != Denial.NOTHING;
-        if (counts || fieldNames.first(rows, Fields.ROWS) instanceof List) {
-            return new Result.Value(rows);
-        }
-        return fieldNames.has(fields, OUTPUT) ? new Result.Value(null) : new Result.Unknown();
-    }
-
-    /// As `HEAD` does by its status.
-    private boolean saysItIsThere(Map<String, @Nullable Object> fields) {
-        boolean found = Boolean.TRUE.equals(fieldNames.first(fields, "found|exists|present"));
-        boolean ok = Long.valueOf(200).equals(fieldNames.first(fields, "(http)?status(code)?"));
-        return found || (ok && !fieldNames.has(fields, OUTPUT));
     }
 
     /// Whether a field is one of these, or says what came of the operation.

@@ -32,18 +32,12 @@ record OperationsFormat(String name) implements HistoryFormat {
     private static final Pattern DELIVERY =
             Pattern.compile("(offset|partition|ingest|received|deliver|ship|log).*");
 
-    private static final String USED = Envelope.WORDS + "|" + Operations.CONTENT;
+    private static final String USED = Operations.CONTENT;
 
     private record Found(long line, Map<String, @Nullable Object> fields) {}
 
     private record Answered(
-            long line,
-            Object client,
-            long called,
-            long returned,
-            Request asked,
-            Response answer,
-            @Nullable Object revision)
+            long line, Object client, long called, long returned, Request asked, Response answer)
             implements Whole {}
 
     @Override
@@ -117,9 +111,7 @@ record OperationsFormat(String name) implements HistoryFormat {
                 event.put("type", "info");
             }
             event.put("time", moment.atNanos());
-            if (watched) {
-                event.put("version", one.revision);
-            }
+
             events.add(one.line, event);
         }
         return events.history();
@@ -192,12 +184,6 @@ record OperationsFormat(String name) implements HistoryFormat {
         }
         Object client = envelope.client(found.fields);
         return new Answered(
-                found.line,
-                client == null ? "client" : client,
-                called,
-                ended,
-                request,
-                response,
-                new Fields(found.fields).revision());
+                found.line, client == null ? "client" : client, called, ended, request, response);
     }
 }

@@ -15,15 +15,20 @@ import dev.ordeal.checker.history.Import;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One operation of a test, to be written in each format. The last three parts are JSON.
+/// One operation of a test, to be written in each format. The last four parts are JSON.
 record Recorded(
         int start,
         String client,
@@ -31,13 +36,20 @@ record Recorded(
         String key,
         @Nullable String argument,
         @Nullable String answer,
-        @Nullable String error) {
+        @Nullable String error,
+        Map<String, String> others) {
     private static final Pattern OPERATION =
             Pattern.compile("(\\w+) (\\w+)(?:@(\\w+))?(?: ([^>!]+?))?(?: > (.*)| ! (.*))?");
 
     /// Reads `a put 1 > 0`, which is about the key x, or `a put@y 1 ! 'timeout'`.
     static Recorded of(int place, String text) {
-        Matcher parts = OPERATION.matcher(text.replace('\'', '"'));
+        String[] pieces = text.replace('\'', '"').split(" \\+", -1);
+        Map<String, String> others = new LinkedHashMap<>();
+        Stream.of(pieces)
+                .skip(1)
+                .map(piece -> piece.split("=", 2))
+                .forEach(field -> others.put(field[0], field[1]));
+        Matcher parts = OPERATION.matcher(pieces[0]);
         assertThat(parts.matches()).as(text).isTrue();
         return new Recorded(
                 10_000 * place,
@@ -46,7 +58,8 @@ record Recorded(
                 Objects.requireNonNullElse(parts.group(3), "x"),
                 parts.group(4),
                 parts.group(5),
-                parts.group(6));
+                parts.group(6),
+                others);
     }
 
     /// Operations, one after the other, as event lines, as operation lines and as a table.
@@ -55,14 +68,22 @@ record Recorded(
                 IntStream.range(0, operations.size())
                         .mapToObj(i -> of(i + 1, operations.get(i)))
                         .toList();
+        List<String> columns =
+                calls.stream().flatMap(call -> call.others.keySet().stream()).distinct().toList();
+        String header =
+                "client,op,key,call,ret,value,result,error" + joined(columns, name -> "," + name);
         return List.of(
                 calls.stream().map(Recorded::asEvents).collect(Collectors.joining()),
                 calls.stream().map(Recorded::asLine).collect(Collectors.joining()),
-                calls.stream()
-                        .map(Recorded::asRow)
-                        .collect(
-                                Collectors.joining(
-                                        "", "client,op,key,call,ret,value,result,error\n", "")));
+                header + "\n" + joined(calls, call -> call.asRow(columns)));
+    }
+
+    private static <T> String joined(Collection<T> parts, Function<T, String> text) {
+        return parts.stream().map(text).collect(Collectors.joining());
+    }
+
+    private String otherFields() {
+        return joined(others.keySet(), name -> field(name, others.get(name)));
     }
 
     static History read(Path directory, String text, String check, String... answers)
@@ -90,16 +111,21 @@ record Recorded(
                         : field("error", error);
         return event.formatted(start, client, "invoke", f, key, field("value", argument))
                 + event.formatted(
-                        start + 5_000, client, error == null ? "ok" : "fail", f, key, returned);
+                        start + 5_000,
+                        client,
+                        error == null ? "ok" : "fail",
+                        f,
+                        key,
+                        returned + otherFields());
     }
 
     String asLine() {
         String rest = field("value", argument) + field("result", answer) + field("error", error);
         return "{\"client\":\"%s\",\"op\":\"%s\",\"key\":\"%s\",\"call\":%s,\"ret\":%s%s}%n"
-                .formatted(client, f, key, start, start + 5_000, rest);
+                .formatted(client, f, key, start, start + 5_000, rest + otherFields());
     }
 
-    String asRow() {
+    String asRow(List<String> columns) {
         return "%s,%s,%s,%s,%s,%s,%s,%s%n"
                 .formatted(
                         client,
@@ -109,7 +135,7 @@ record Recorded(
                         start + 5_000,
                         cell(argument),
                         cell(answer),
-                        cell(error));
+                        cell(error) + joined(columns, name -> "," + cell(others.get(name))));
     }
 
     private static String field(String name, @Nullable String json) {

@@ -24,7 +24,7 @@ public final class AnswerTable {
             Pattern.compile("(?:INSERT \\d+|UPDATE|DELETE|MERGE) (\\d+)");
 
     /// An ETag, or the id of a message or a lease.
-    private static final Pattern ID = Pattern.compile("(?=.*\\d)\\S+");
+    private static final Pattern ID = Pattern.compile("(?!E(RR)?[-_]?\\d+$)(?=.*\\d)\\S+");
 
     /// The usual errors of transactions and connections. A revision may look the same.
     private static final Pattern SQLSTATE =
@@ -187,6 +187,9 @@ public final class AnswerTable {
 
     private Meaning shown(Request request, @Nullable Object answer) {
         Value value = new Value(answer);
+        if (row == Row.ID && f.equals("generate") && answer == null) {
+            suggest(Weight.USUAL, "=null:failed");
+        }
         if (answer == null || answer.equals("") || request.isValue(answer)) {
             return value;
         }

@@ -3,16 +3,20 @@ package dev.ordeal.checker.answers;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// The fields of a line or of an answer, by their [plain names][#plainName], and what they say about the outcome.
 public record Fields(Map<String, @Nullable Object> all) {
     /// The names of a value.
     public static final String VALUE = "val(ue)?|v|body|payload";
+
+    public static final String OUTPUT =
+            "out(put)?|response|result|answer|reply|ret(urn)?val(ue)?|res|resp";
+    public static final String START_REVISION = "(start|from)rev(ision)?";
+    static final String FOUND = "found|exists|present";
 
     /// The names under which drivers answer rows, or how many were changed.
     public static final String ROWS = "rows|recordset";
@@ -24,8 +28,12 @@ public record Fields(Map<String, @Nullable Object> all) {
 
     public static final String REVISION = "(mod)?rev(ision)?|ver(sion)?";
 
+    /// These are no part of an answer.
+    public static final String INCIDENTAL =
+            "key|node|server|owner|client|holder|ttl|ts|.*time(stamp|out)?|.*[mn]s|expir.*|took|latency|attempts?|retries|(member|cluster|req(uest)?|trace|span|op|lease)id|raftterm";
+
     private static final String ERROR =
-            "(is|has)?(error|err|exception)(code|no|message|msg|text|type)?|rc|(ret|return|exit)code|sqlstate|pgcode";
+            "(is|has)?(errors?|err|exception)(code|no|message|msg|text|type)?|rc|(ret|return|exit)code|sqlstate|pgcode";
 
     /// If one of these is false, the condition of the operation was not met. `ok` may be false for any reason.
     static final String COMPARED =
@@ -58,7 +66,7 @@ public record Fields(Map<String, @Nullable Object> all) {
     }
 
     /// A name in lower case, without underscores, hyphens and the brackets of Cassandra's `[applied]`.
-    static String plainName(String name) {
+    public static String plainName(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return lower.replace("_", "").replace("-", "").replace("[", "").replace("]", "");
     }
@@ -71,19 +79,17 @@ public record Fields(Map<String, @Nullable Object> all) {
         return matched.computeIfAbsent(name, unseen -> name.matches(pattern));
     }
 
-    boolean has(String pattern) {
+    public boolean has(String pattern) {
         return all.keySet().stream().anyMatch(name -> matches(name, pattern));
     }
 
-    @Nullable Object first(String pattern) {
-        return values(pattern).findFirst().orElse(null);
-    }
-
-    private Stream<Object> values(String pattern) {
-        return all.keySet().stream()
-                .filter(name -> matches(name, pattern))
-                .map(all::get)
-                .filter(Objects::nonNull);
+    public @Nullable Object first(String pattern) {
+        for (Map.Entry<String, @Nullable Object> field : all.entrySet()) {
+            if (field.getValue() != null && matches(field.getKey(), pattern)) {
+                return field.getValue();
+            }
+        }
+        return null;
     }
 
     /// What the fields say together. An error says more than a status, unless only the status says what was found.
@@ -138,10 +144,8 @@ public record Fields(Map<String, @Nullable Object> all) {
 
     /// What the first field with an error says, but for those that say that there was none.
     public @Nullable Object error() {
-        return values(ERROR)
-                .filter(error -> Status.error(error) != Status.DONE)
-                .findFirst()
-                .orElse(null);
+        return only((name, error) -> matches(name, ERROR) && Status.error(error) != Status.DONE)
+                .first(ERROR);
     }
 
     /// Whether a field says that the condition of the operation was not met.
@@ -161,9 +165,32 @@ public record Fields(Map<String, @Nullable Object> all) {
                 && without(Set.of("ok")).status() == Status.DONE;
     }
 
+    /// Whether a flag is false only because it is for other operations: Go writes every field of a struct.
+    public boolean isUnusedFlag(String name, String f) {
+        if (!Boolean.FALSE.equals(all.get(name))) {
+            return false;
+        }
+        return switch (name) {
+            case "swapped" -> matches(f, "get|read|put|write|append|delete|exists|(in|de)crement");
+            case "acquired", "granted", "locked" -> matches(f, "release|unlock");
+            case "ok" -> matches(f, "get|read") && Boolean.TRUE.equals(first(FOUND));
+            case "released" -> matches(f, "acquire|lock|refresh|renew");
+            case "applied", "stored", "written", "saved", "accepted", "enqueued" ->
+                    matches(f, "get|read|dequeue|pop");
+            case "found", "exists", "present" ->
+                    matches(f, "put|write|append|enqueue|push")
+                            || (f.equals("cas") && Boolean.TRUE.equals(first("swapped|applied")));
+            default -> false;
+        };
+    }
+
     Fields without(Set<String> names) {
+        return only((name, value) -> !names.contains(name));
+    }
+
+    public Fields only(BiPredicate<String, @Nullable Object> wanted) {
         Map<String, @Nullable Object> rest = new LinkedHashMap<>(all);
-        rest.keySet().removeAll(names);
+        rest.entrySet().removeIf(field -> !wanted.test(field.getKey(), field.getValue()));
         return new Fields(rest);
     }
 

@@ -41,7 +41,12 @@ public record SecondReading(String f, String rule, Weight weight) {
 
     /// Whether the user could not say both.
     public boolean excludes(SecondReading other) {
-        return f.equals(other.f) && subject().equals(other.subject());
+        return f.equals(other.f)
+                && (subject().equals(other.subject()) || ignores(other) || other.ignores(this));
+    }
+
+    private boolean ignores(SecondReading other) {
+        return rule.startsWith(".") && rule.equals(other.rule.replaceAll("=.*", "=ignored"));
     }
 
     private String subject() {

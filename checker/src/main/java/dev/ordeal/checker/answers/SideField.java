@@ -7,14 +7,13 @@ import org.jspecify.annotations.Nullable;
 /// A part of an answer that the table passes over, and that may say more than the rest: the `epoch` of a lock, the `prev` of a `cas`.
 ///
 /// @param path empty for a bare answer
-public record SideField(String path, @Nullable Object value) {
-    private static final String TOKEN =
-            "epoch|term|generation|c?zxid|ticket|fenc.*|" + Fields.REVISION;
+record SideField(String path, @Nullable Object value) {
+    static final String TOKEN =
+            "epoch|term|gen(eration)?|c?zxid|ticket|fenc.*|.*token|(lock|modify)index|"
+                    + Fields.REVISION;
     private static final String BEFORE =
             "(prev(ious)?|old|before|actual|existing|witness)(val(ue)?)?";
-    private static final String FOUND = BEFORE + "|current(val(ue)?)?";
-    private static final String INCIDENTAL =
-            "key|node|server|owner|client|holder|reason|message|msg|ttl|ts|.*time(stamp|out)?|.*[mn]s|expir.*|took|latency|attempts?|retries|(member|cluster|request|lease)id|raftterm";
+    static final String FOUND = BEFORE + "|current(val(ue)?)?";
 
     /// The meaning of an answer under the user's rules for such fields.
     static Meaning readAll(
@@ -50,18 +49,27 @@ public record SideField(String path, @Nullable Object value) {
         return meaning;
     }
 
-    /// Whether a field of a line belongs to its answer. Lines have many others, so here only the usual names count.
-    public boolean belongsToAnswer(boolean ofLock) {
-        return mayBeARefusal() || Fields.matches(path, ofLock ? TOKEN : FOUND);
-    }
-
-    /// HTTP's 409 is an unmet condition or a race; `done: false` is a refusal or a timeout.
-    private boolean mayBeARefusal() {
+    /// HTTP's 409 is an unmet condition or a race; `done: false` is a refusal or a timeout; a `cas` that says `no` may have compared.
+    private boolean mayBeARefusal(Row row, Meaning meaning) {
         String word = UserRules.spelling(value);
-        return name().equals("done")
-                ? word.equals("false")
-                : Fields.matches(name(), "|result|" + Fields.CODE)
-                        && word.matches("409|(409)?conflict");
+        if (name().equals("done")) {
+            return word.equals("false") && meaning == Status.UNKNOWN;
+        }
+        boolean answer = Fields.matches(name(), "|result");
+        if ((answer || Fields.matches(name(), Fields.CODE)) && word.matches("409|(409)?conflict")) {
+            return meaning == Status.UNKNOWN || meaning == Status.REFUSED;
+        }
+        if (row != Row.CAS) {
+            return false;
+        }
+        if (meaning == Status.DONE) {
+            return Fields.matches(name(), "reason|message|msg")
+                    && Status.status(value) == Status.MISMATCH;
+        }
+        return meaning == Status.REFUSED
+                && (answer
+                        ? word.matches("f|fail(ed)?|no|re(fus|ject)ed|alreadyexists|duplicatekey")
+                        : (name() + "=" + word).matches("ok=0|(conflict|re(fus|ject)ed)=true"));
     }
 
     private String name() {
@@ -71,14 +79,17 @@ public record SideField(String path, @Nullable Object value) {
     /// Tells the table what else this field may say about an answer with this meaning.
     private void suggest(AnswerTable table, Request request, Fields answer, Meaning meaning) {
         String field = path.isEmpty() ? "" : "." + path;
-        if ((meaning == Status.UNKNOWN || (meaning == Status.REFUSED && table.row.isConditional()))
-                && mayBeARefusal()) {
+        if (mayBeARefusal(table.row, meaning)) {
             table.suggest(Weight.STRONG, field + "=" + UserRules.spelling(value) + ":refused");
         }
         if (path.isEmpty()
                 || value instanceof Boolean
                 || Fields.isStatus(name(), value)
-                || Fields.matches(name(), INCIDENTAL + "|\\d+|body|n|count|" + Fields.CHANGED)) {
+                || Fields.matches(
+                        name(),
+                        Fields.INCIDENTAL
+                                + "|reason|message|msg|\\d+|body|n|count|"
+                                + Fields.CHANGED)) {
             return;
         }
         boolean done = meaning == Status.DONE || meaning instanceof Meaning.Changed;

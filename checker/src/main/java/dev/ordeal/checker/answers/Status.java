@@ -107,6 +107,7 @@ public enum Status implements Meaning {
             case "failed", "aborted", "rejected", "refused", "conflict" -> set ? REFUSED : DONE;
             case "unknown", "persisted", "timeout", "timedout" -> set ? UNKNOWN : DONE;
             case "found", "exists", "present" -> set ? DONE : ABSENT;
+            case "stored", "written", "saved", "accepted", "enqueued" -> set ? DONE : REFUSED;
             case "done" -> set ? DONE : UNKNOWN;
             default -> UNCLEAR;
         };
@@ -121,6 +122,7 @@ public enum Status implements Meaning {
             case Long number when number == 404 -> ABSENT;
             case Long number -> number == 0 ? DONE : UNKNOWN;
             case Map<?, ?> details -> detailed(details);
+            case String text when text.equals("{}") -> UNKNOWN;
             case Collection<?> several -> several.isEmpty() ? DONE : UNKNOWN;
             default -> {
                 String word = plain(error.toString());

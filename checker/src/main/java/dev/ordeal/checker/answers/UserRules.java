@@ -183,7 +183,9 @@ public final class UserRules {
         parts.keySet().removeIf(name -> Fields.isStatus(name, true));
         parts.values()
                 .removeIf(part ->
-                        row == Row.ELEMENTS ? !(part instanceof List) : !Wrapping.isScalar(part));
+                        row == Row.ELEMENTS
+                                ? !(part instanceof List)
+                                : !Wrapping.isScalar(part) || (part == null && row == Row.SUM));
         String path =
                 parts.keySet().stream()
                         .filter(name ->

@@ -20,7 +20,7 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
     private static final String KEY_COUNTS = COUNTS + "|n|count";
     private static final String RESULT = "result|data";
     static final String PARTS = String.join("|", Fields.VALUE, RESULT, COUNTS);
-    private static final String FOUND = "found|exists|present";
+
     private static final String KEY = "id|k|key|name|account(id)?";
 
     /// What only a change gets that was done.
@@ -49,6 +49,11 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
         return switch (answer) {
             case Map<?, ?> node when "Buffer".equals(node.get("type")) ->
                     new Bare(Encoding.text(node.get("data")));
+            case Map<?, ?> rust
+                    when rust.size() == 1
+                            && rust.containsKey("Ok")
+                            && !(rust.get("Ok") instanceof Boolean) ->
+                    open(rust.get("Ok"));
             case Map<?, ?> map -> map(map, Fields.of(map).without(rules.roles.keySet()));
             case List<?> list -> list(list);
             case null, default -> new Bare(answer);
@@ -162,7 +167,10 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
         return oneValue && list.size() < 2 ? rows(list) : new Bare(list);
     }
 
-    private Meaning map(Map<?, ?> answer, Fields fields) {
+    private Meaning map(Map<?, ?> answer, Fields recorded) {
+        Fields fields =
+                recorded.only((name, flag) -> row.isOwn() || !recorded.isUnusedFlag(name, table.f));
+
         if ((row == Row.ENTRIES || (row.shows() && request.holdsMaps())) && !isAroundAMap(fields)) {
             return new Value(answer);
         }
@@ -200,8 +208,19 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
                     ? new Found(found)
                     : Status.MISMATCH;
         }
-        if (status == Status.ABSENT && row == Row.WRITE && fields.has(FOUND)) {
+        if (row == Row.WRITE
+                && recorded.has(Fields.FOUND)
+                && (status == Status.ABSENT
+                        || (status == Status.DONE && !fields.has(Fields.FOUND)))) {
             return Status.DONE;
+        }
+        if (status == Status.ABSENT
+                && (row == Row.CAS || row == Row.SUM)
+                && fields.all().size() > 1) {
+            fields.only((name, flag) -> Fields.matches(name, Fields.FOUND))
+                    .all()
+                    .keySet()
+                    .forEach(name -> table.suggest(Weight.STRONG, "." + name + "=ignored"));
         }
         if (status != Status.DONE) {
             return status == Status.UNCLEAR ? new Bare(answer) : status;
@@ -223,7 +242,7 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
                 return open(only);
             }
         }
-        if (row == Row.EXISTS && fields.has(FOUND)) {
+        if (row == Row.EXISTS && fields.has(Fields.FOUND)) {
             return new Value(true);
         }
         return row.shows() ? shown(answer, fields) : changed(answer, fields);
@@ -232,7 +251,18 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
     private Meaning shown(Map<?, ?> answer, Fields fields) {
         Object value = fields.first(Fields.VALUE);
         if (fields.has(Fields.VALUE)) {
-
+            fields.all()
+                    .forEach((name, flag) -> {
+                        if (flag instanceof Boolean set
+                                && !rules.names(name)
+                                && Fields.matches(
+                                        name,
+                                        set
+                                                ? "deleted|tombstone|missing|notfound"
+                                                : "hit|valid|hasvalue")) {
+                            table.suggest(Weight.STRONG, "." + name + "=" + set + ":absent");
+                        }
+                    });
             return value instanceof Map || rules.outcome("", value) != null
                     ? open(value)
                     : new Value(value);
@@ -271,7 +301,7 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
                     ? Status.DONE
                     : new Value(fields.has(Fields.VALUE) ? value : answer);
         }
-        if (row == Row.DELETE && fields.has(FOUND) && value == null) {
+        if (row == Row.DELETE && fields.has(Fields.FOUND) && value == null) {
             return new Changed();
         }
         if (fields.all().entrySet().stream().anyMatch(field -> mayBeTheAnswer(field, fields))) {
@@ -336,7 +366,7 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
         return fields.first("status(code)?") instanceof Long
                 || fields.first(Fields.VALUE + "|" + RESULT) instanceof Map
                 || fields.first(Fields.ROWS) instanceof List
-                || (isOnlyStatus(fields) && !(status instanceof String));
+                || (isOnlyStatus(fields.without(Set.of("result"))) && !(status instanceof String));
     }
 
     /// Whether all fields say what came of the operation, or hold no value.

@@ -4,6 +4,7 @@ import dev.ordeal.checker.answers.AnswerTable;
 import dev.ordeal.checker.answers.Fields;
 import dev.ordeal.checker.answers.Meaning;
 import dev.ordeal.checker.answers.Request;
+import dev.ordeal.checker.answers.ReturnLine;
 import dev.ordeal.checker.answers.Row;
 import dev.ordeal.checker.answers.SecondReading;
 import dev.ordeal.checker.answers.Status;
@@ -105,6 +106,7 @@ final class Answers {
                             change -> InModelsWords.of(before, change.apply(first)));
         }
         notes.forEach(builder::note);
+        columns.others = new HashMap<>();
         return doubts;
     }
 
@@ -158,10 +160,22 @@ final class Answers {
         }
 
         void read() {
-            int answer = columns.result[i];
+            ReturnLine line = line();
             if (columns.outcome[i] != HistoryBuilder.OK) {
+                if (line != null
+                        && columns.outcome[i] != HistoryBuilder.UNKNOWN
+                        && columns.result[i] == Values.NONE) {
+                    take(line.failure());
+                }
                 readError();
-            } else if (answer == Values.NONE) {
+                return;
+            }
+            Map<String, @Nullable Object> whole = line == null ? Map.of() : line.answer();
+            if (!whole.isEmpty()) {
+                done(values.of(whole));
+            }
+            int answer = columns.result[i];
+            if (answer == Values.NONE) {
                 Meaning meaning =
                         columns.verbatim || row == Row.DELETE ? table.missing() : Status.DONE;
                 if (meaning != Status.DONE) {
@@ -175,6 +189,25 @@ final class Answers {
                             .ifPresent(revision -> builder.version(i, revision));
                 }
             }
+        }
+
+        /// The fields of its return, with the result unless that only repeats the argument; null if there are no others.
+        private @Nullable ReturnLine line() {
+            Fields others = columns.others.get(i);
+            if (others == null) {
+                return null;
+            }
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>(others.all());
+            int result = columns.result[i];
+            boolean echo =
+                    result == columns.argument[i]
+                            && !columns.verbatim
+                            && !row.shows()
+                            && row != Row.TRANSACTION;
+            if (result != Values.NONE && !echo) {
+                fields.put(ReturnLine.RESULT, values.get(result));
+            }
+            return new ReturnLine(table, this, new Fields(fields), !columns.verbatim);
         }
 
         /// Whether the model takes an answer as it is. Most are such, and need no object.

@@ -25,10 +25,10 @@ public final class FieldNames {
     }
 
     public @Nullable Object first(Map<String, @Nullable Object> fields, String pattern) {
-        return field(fields, pattern).map(Map.Entry::getValue).orElse(null);
+        return new Fields(fields).first(pattern);
     }
 
     public boolean has(Map<String, @Nullable Object> fields, String pattern) {
-        return fields.keySet().stream().anyMatch(name -> matches(name, pattern));
+        return new Fields(fields).has(pattern);
     }
 }

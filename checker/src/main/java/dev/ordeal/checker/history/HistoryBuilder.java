@@ -1,8 +1,11 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.answers.Fields;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +71,9 @@ public final class HistoryBuilder {
 
         /// The line of each return in its file, until the answers are read.
         int[] line = new int[0];
+
+        /// The other fields in the line of each return that has any, until the answers are read.
+        Map<Integer, Fields> others = new HashMap<>();
 
         /// A copy of the columns that the reading of answers changes. It shares the others.
         Columns copy() {

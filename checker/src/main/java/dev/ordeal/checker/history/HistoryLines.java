@@ -2,6 +2,7 @@ package dev.ordeal.checker.history;
 
 import dev.ordeal.checker.answers.Fields;
 import dev.ordeal.checker.answers.Status;
+import dev.ordeal.checker.answers.UserRules;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -35,10 +36,11 @@ final class HistoryLines {
         int key = Values.NONE;
         int value = Values.NONE;
 
-        /// What a return has beside its value: the answer, and a status of HTTP.
+        /// The answer, where a return has it beside its value.
         int result = Values.NONE;
 
-        int status = Values.NONE;
+        /// The fields for which the reader has no use.
+        @Nullable Map<String, @Nullable Object> others;
 
         /// The value of a line of the nemesis.
         @Nullable Object details;
@@ -49,12 +51,24 @@ final class HistoryLines {
         int node = UNSEEN;
         @Nullable String command;
         long version = History.NO_VERSION;
+
+        void other(String name, @Nullable Object field) {
+            if (others == null) {
+                others = new LinkedHashMap<>();
+            }
+            others.put(name, field);
+        }
     }
 
     final HistoryBuilder builder = new HistoryBuilder();
 
     /// Unknown fields.
-    final Set<String> unused = new TreeSet<>();
+    private final Set<String> unused = new TreeSet<>();
+
+    /// Most lines have the same other fields, and share them.
+    private final Map<Fields, Fields> shared = new HashMap<>();
+
+    private final Map<String, UserRules> rules;
 
     private final HistoryBuilder.Columns columns = builder.columns;
     private final Values values = columns.values;
@@ -78,6 +92,7 @@ final class HistoryLines {
     HistoryLines(Import how, FileClock clock, boolean own) {
         this.how = how;
         this.operations = new OperationNames(how);
+        this.rules = new OperationNames(how).rules(how.answers());
         this.clock = clock;
         this.own = own;
     }
@@ -93,8 +108,8 @@ final class HistoryLines {
         timed = false;
     }
 
-    void add(Line line, String recordedType) {
-        boolean invokes = recordedType.equals("invoke");
+    void add(Line line, String type) {
+        boolean invokes = type.equals("invoke");
         String f = String.valueOf(names.get(line.f));
         if (!line.nemesis) {
             f = operations.of(f);
@@ -105,9 +120,9 @@ final class HistoryLines {
             builder.nemesis(NemesisCodec.read(time, f, details(line.details)));
             return;
         }
-        String type = isAnsweredByItsStatus(line, recordedType, f) ? "ok" : recordedType;
-        if (!invokes) {
-            readAnswer(line, type, f);
+        Fields others = others(line, type, f);
+        if (!invokes && line.result != Values.NONE) {
+            takeResult(line, f);
         }
         if (how.tuples() && (own ? line.value > Values.ABSENT : values.isList(line.value))) {
             if (!values.isList(line.value) || values.listSize(line.value) != 2) {
@@ -130,6 +145,12 @@ final class HistoryLines {
                         ? builder.invoke(time, line.process, line.f, line.key, line.value)
                         : complete(line, time, type, f);
         builder.line(operation, line.number);
+        if (others != null && !invokes) {
+            columns.others.put(operation, shared.computeIfAbsent(others, first -> first));
+        }
+        if (others != null && how.model().equals("watch")) {
+            takeRevisions(others, line, operation);
+        }
         if (line.node >= 0) {
             columns.node[operation] = line.node + 1;
         }
@@ -141,46 +162,72 @@ final class HistoryLines {
         }
     }
 
-    /// Whether a `cas` failed with a status that may say what it found. The table of answers reads that.
-    private boolean isAnsweredByItsStatus(Line line, String type, String f) {
-        return line.status != Values.NONE
-                && type.equals("fail")
-                && !line.observed
-                && !how.tuples()
-                && how.vocabulary().denial(f) == Denial.MISMATCH
-                && how.vocabulary().replies().get(f) == Reply.SUCCESS
-                && values.get(line.status) instanceof Long code
-                && (code == 409 || code == 412);
+    /// The fields of a line that may belong to its answer; null if it has none.
+    private @Nullable Fields others(Line line, String type, String f) {
+        if (!columns.verbatim && line.error >= 0 && (line.others != null || type.equals("ok"))) {
+            line.other("error", names.get(line.error));
+        }
+        if (line.version >= 0 && how.vocabulary().replies().get(f) == Reply.GRANT) {
+            line.other("version", line.version);
+        }
+        if (line.others == null) {
+            return null;
+        }
+        Fields others = Fields.of(line.others);
+        if (!columns.verbatim) {
+            line.others.forEach((name, value) -> {
+                if (!unused.contains(name) && !isUsed(f, Fields.plainName(name), value)) {
+                    unused.add(name);
+                }
+            });
+            if (!type.equals("ok")
+                    && others.first("status") instanceof Long code
+                    && Fields.status("status", code) == Status.ABSENT) {
+                line.error = names.ofText("not found");
+            }
+        }
+        Fields kept =
+                others.only((name, value) ->
+                        isNamed(f, name)
+                                || !Fields.matches(name, Fields.INCIDENTAL)
+                                || Fields.isStatus(name, value));
+        return kept.all().isEmpty() ? null : kept;
     }
 
-    /// Puts what a return has in other fields where [Answers] looks for it.
-    private void readAnswer(Line line, String type, String f) {
-        if (line.result == Values.NONE && line.status == Values.NONE) {
-            return;
-        }
+    private boolean isNamed(String f, String field) {
+        return rules.containsKey(f) && rules.get(f).names(field);
+    }
+
+    private boolean isUsed(String f, String name, @Nullable Object value) {
+        boolean usual =
+                Fields.isStatus(name, value)
+                        || Fields.matches(
+                                name, Fields.TOKEN + "|" + Fields.ROWS + "|" + Fields.CHANGED);
+        return isNamed(f, name)
+                || Fields.matches(name, "error|version")
+                || (usual && how.vocabulary().replies().getOrDefault(f, Reply.OWN) != Reply.OWN)
+                || (how.model().equals("watch")
+                        && Fields.matches(name, Fields.REVISION + "|" + Fields.START_REVISION));
+    }
+
+    private void takeResult(Line line, String f) {
         Reply reply = how.vocabulary().replies().getOrDefault(f, Reply.OWN);
-        boolean reads = reply != Reply.OWN && reply != Reply.STEPS && !how.tuples();
-        if (!reads && line.result != Values.NONE) {
+        if (reply == Reply.OWN || reply == Reply.STEPS || how.tuples()) {
             unused.add("result");
         } else if (line.result > Values.ABSENT || line.value == Values.NONE) {
             line.value = line.result;
         }
-        if (line.status == Values.NONE) {
-            return;
+    }
+
+    private void takeRevisions(Fields others, Line line, int operation) {
+        if (others.revision() instanceof Long revision && revision < Long.MAX_VALUE) {
+            line.version = revision;
         }
-        if (!reads || !values.isLong(line.status)) {
-            unused.add("status");
-        } else if (type.equals("ok")) {
-            int status = values.ofText("status");
-            line.value =
-                    values.ofMap(
-                            line.value == Values.NONE
-                                    ? new int[] {status, line.status}
-                                    : new int[] {
-                                        status, line.status, values.ofText("result"), line.value
-                                    });
-        } else if (Fields.status("status", values.get(line.status)) == Status.ABSENT) {
-            line.error = names.ofText("not found");
+        Object start = others.first(Fields.START_REVISION);
+        if (start != null
+                && columns.argument[operation] <= Values.ABSENT
+                && "watch".equals(names.get(line.f))) {
+            columns.argument[operation] = values.of(start);
         }
     }
 

@@ -30,6 +30,7 @@ public final class InModelsWords extends HistoryCopy {
         words.copy.columns.how = how;
         words.copy.columns.verbatim = history.columns.verbatim;
         words.copy.columns.line = history.columns.line;
+        words.copy.columns.others = history.columns.others;
         return words.built();
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.answers.Fields;
 import dev.ordeal.checker.history.HistoryLines.Line;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,7 +16,7 @@ public final class JepsenEvents {
     /// The fields that are used, and others that Jepsen writes.
     private static final Set<String> FIELDS =
             Set.of(
-                    "type,process,f,value,result,status,time,index,key,error,node,command,version,observed,exception,debug,final?"
+                    "type,process,f,value,result,time,index,key,error,node,command,version,observed,exception,debug,final?"
                             .split(",", -1));
 
     private final HistoryLines lines;
@@ -60,11 +61,14 @@ public final class JepsenEvents {
     }
 
     private void take(long number, Map<?, ?> operation) {
-        for (Object field : operation.keySet()) {
-            if (!FIELDS.contains(String.valueOf(field)) && !clock.field().equals(field)) {
-                lines.unused.add(String.valueOf(field));
+        Line line = new Line();
+        operation.forEach((field, content) -> {
+            if (content instanceof Fields fields) {
+                fields.all().forEach(line::other);
+            } else if (!FIELDS.contains(String.valueOf(field)) && !clock.field().equals(field)) {
+                line.other(String.valueOf(field), content);
             }
-        }
+        });
         Object value = operation.get("value");
         boolean transaction = isTransaction(value);
         String type = type(text(operation, "type"));
@@ -79,7 +83,7 @@ public final class JepsenEvents {
             throw missing("process");
         }
         Values names = builder.columns.names;
-        Line line = new Line();
+
         line.number = number;
         line.nemesis = process instanceof String name && Histories.isNemesis(name);
         line.f = names.ofText(f);
@@ -99,8 +103,7 @@ public final class JepsenEvents {
                     operation.containsKey("result")
                             ? builder.values().of(operation.get("result"))
                             : Values.NONE;
-            Object status = operation.get("status");
-            line.status = status == null ? Values.NONE : builder.values().of(status);
+
             line.observed = Boolean.TRUE.equals(operation.get("observed"));
             line.command = operation.get("command") instanceof String command ? command : null;
             Object error = operation.get("error");

@@ -130,7 +130,7 @@ final class JsonlReader {
                 }
             }
             case "result" -> line.result = value();
-            case "status" -> line.status = value();
+
             case "error" ->
                     line.error = columns.names.ofText(String.valueOf(JsonObjects.value(json)));
             case "node" -> line.node = name(field);
@@ -155,8 +155,7 @@ final class JsonlReader {
                 if (time) {
                     line.time = time();
                 } else {
-                    lines.unused.add(field);
-                    json.skipChildren();
+                    line.other(field, JsonObjects.value(json));
                 }
             }
         }
