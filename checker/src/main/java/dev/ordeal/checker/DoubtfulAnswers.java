@@ -107,14 +107,15 @@ record DoubtfulAnswers(
                                 && Observations.observes(other, words, i));
     }
 
-    private static Verdict undecided(
+    private Verdict undecided(
             List<SecondReading> readings,
             String excusing,
             String accusing,
             Verdict.Violated violated) {
         return new Verdict.Undecided(
-                "the answers of %s have two usual meanings. With --answers %s. With --answers %s it is violated: %s"
+                "%s: the answers of %s have two usual meanings. With --answers %s. With --answers %s it is violated: %s"
                         .formatted(
+                                history.doubts().place(readings),
                                 joined(readings, SecondReading::f, " and "),
                                 excusing,
                                 accusing,

@@ -129,6 +129,18 @@ final class AnswersTest {
         }
     }
 
+    @Test
+    void anAnswerWithTwoMeaningsIsNamedWithItsLine() throws IOException {
+        List<String> files =
+                Recorded.files(List.of("a put 1", "a cas [3,4] > 412", "a cas [1,2] > 409"));
+        List<String> lines = List.of("line 6: ", "line 3: ", "line 4: ");
+        String check = "linearizable kv";
+        for (int i = 0; i < files.size(); i++) {
+            assertThat(Recorded.judge(read(files.get(i), check), check).verdict().sentence())
+                    .startsWith(lines.get(i) + "the answers of cas");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {"put", "put=maybe", "put=0:maybe", "put.ok=old", "put=new", "fly=ignored"})

@@ -103,7 +103,8 @@ final class Answers {
                     new Doubts(
                             unclear,
                             readings,
-                            change -> InModelsWords.of(before, change.apply(first)));
+                            change -> InModelsWords.of(before, change.apply(first)),
+                            before);
         }
         notes.forEach(builder::note);
         columns.others = new HashMap<>();
@@ -324,8 +325,6 @@ final class Answers {
         /// A model of somebody else gets such an answer as it is.
         private void unclear() {
             if (vocabulary.replies().containsKey(f)) {
-                String place =
-                        i < columns.line.length ? "line " + columns.line[i] : "operation " + i;
 
                 String advice = table.advice(this, values.get(columns.result[i]));
                 // A later answer may show which field matters.
@@ -336,7 +335,7 @@ final class Answers {
                             String.format(
                                     Locale.ROOT,
                                     "%s: %s answered %.200s, whose meaning is unknown: add %s",
-                                    place,
+                                    columns.place(i),
                                     f,
                                     answer(),
                                     advice));

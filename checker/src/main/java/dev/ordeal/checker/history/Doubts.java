@@ -8,11 +8,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// What the reading of a history's answers left open, and the way to read them again.
 public final class Doubts {
-    static final Doubts NONE = new Doubts(Map.of(), List.of(), null);
+    static final Doubts NONE = new Doubts(Map.of(), List.of(), null, null);
 
     /// By operation: a sentence about its first answer that neither the table nor the user explains.
     private final Map<String, String> unclear;
@@ -22,10 +23,15 @@ public final class Doubts {
     /// Reads the recorded answers with changed settings; null if they were not kept.
     final @Nullable Function<UnaryOperator<Import>, History> again;
 
+    /// The history with its lines, before its answers were read.
+    private final @Nullable History recorded;
+
     Doubts(
             Map<String, String> unclear,
             List<SecondReading> readings,
-            @Nullable Function<UnaryOperator<Import>, History> again) {
+            @Nullable Function<UnaryOperator<Import>, History> again,
+            @Nullable History recorded) {
+        this.recorded = recorded;
         this.unclear = unclear;
         this.readings = readings;
         this.again = again;
@@ -42,18 +48,45 @@ public final class Doubts {
 
     /// The history under some of these readings.
     public History under(List<SecondReading> chosen) {
-        String[] rules = chosen.stream().map(one -> one.f() + one.rule()).toArray(String[]::new);
-        return Objects.requireNonNull(again).apply(how -> how.withAnswers(rules));
+        return Objects.requireNonNull(again).apply(how -> how.withAnswers(rules(chosen)));
+    }
+
+    private static String[] rules(List<SecondReading> chosen) {
+        return chosen.stream().map(one -> one.f() + one.rule()).toArray(String[]::new);
+    }
+
+    /// The line of the first answer to which these readings give another meaning.
+    public String place(List<SecondReading> chosen) {
+        History before = Objects.requireNonNull(recorded);
+        History usual = InModelsWords.of(before, before.columns.how);
+        History other = InModelsWords.of(before, before.columns.how.withAnswers(rules(chosen)));
+        int changed =
+                IntStream.range(0, Math.min(usual.size(), other.size()))
+                        .filter(i ->
+                                !usual.operation(i).equals(other.operation(i))
+                                        || usual.version(i) != other.version(i))
+                        .findFirst()
+                        .orElse(0);
+        // A drain has become several operations.
+        return before.columns.place(
+                usual.size() == before.size()
+                        ? changed
+                        : IntStream.range(0, before.size())
+                                .filter(i -> before.invokedNanos(i) >= usual.invokedNanos(changed))
+                                .findFirst()
+                                .orElse(0));
     }
 
     /// The doubts about a history that this change makes.
     Doubts after(UnaryOperator<History> change) {
-        return again == null ? this : new Doubts(unclear, readings, again.andThen(change));
+        return again == null
+                ? this
+                : new Doubts(unclear, readings, again.andThen(change), recorded);
     }
 
     Doubts without(Collection<String> operations) {
         Map<String, String> kept = new LinkedHashMap<>(unclear);
         kept.keySet().removeAll(operations);
-        return new Doubts(kept, readings, again);
+        return new Doubts(kept, readings, again, recorded);
     }
 }

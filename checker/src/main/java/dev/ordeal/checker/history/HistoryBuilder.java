@@ -75,6 +75,10 @@ public final class HistoryBuilder {
         /// The other fields in the line of each return that has any, until the answers are read.
         Map<Integer, Fields> others = new HashMap<>();
 
+        String place(int operation) {
+            return operation < line.length ? "line " + line[operation] : "operation " + operation;
+        }
+
         /// A copy of the columns that the reading of answers changes. It shares the others.
         Columns copy() {
             try {
