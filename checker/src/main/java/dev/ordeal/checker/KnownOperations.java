@@ -6,9 +6,11 @@ import dev.ordeal.checker.history.Vocabulary;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,13 @@ public final class KnownOperations {
         if (TransactionCheck.named(plain).isPresent()) {
             return TRANSACTIONS;
         }
+        if (SessionGuarantees.named(plain).isPresent()) {
+            // They are for registers and stores, and must know what each operation saw.
+            Vocabulary store = ofModel(LinearizableCheck.PREFIX + "kv");
+            Map<String, Denial> operations = new HashMap<>(store.operations());
+            operations.keySet().removeAll(Set.of("read-or-absent", "cas-or-same"));
+            return new Vocabulary(operations, store.synonyms(), store.replies());
+        }
         return switch (plain) {
             case EventualSet.NAME -> EventualSet.WORDS;
             case OffsetLog.NAME -> OffsetLog.WORDS;
@@ -66,7 +75,6 @@ public final class KnownOperations {
                 return Models.named(check.substring(level.length()));
             }
         }
-        // The session guarantees are for registers and stores.
-        return SessionGuarantees.named(check).flatMap(sessions -> Models.named("kv"));
+        return Optional.empty();
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,9 @@ public final class AnswerTable {
 
     /// The second readings that single answers have.
     final Set<SecondReading> suggested = new LinkedHashSet<>();
+
+    /// The zero values that were read where they were also written, and the key may have been absent.
+    final Set<String> zeroValues = new TreeSet<>();
 
     /// @throws IllegalArgumentException if the user's rule is not for such an operation
     public AnswerTable(String f, Row row, UserRules rules) {
@@ -102,6 +106,9 @@ public final class AnswerTable {
             said(status);
         } else if (row != Row.DELETE) {
             said(Status.DONE);
+        }
+        if (row == Row.READ && (meaning == Status.ABSENT || meaning.equals(new Value(null)))) {
+            shapes.add(Shape.ABSENT);
         }
         if (row.isConditional() || meaning == Status.UNKNOWN) {
             meaning = SideField.readAll(this, request, answer, meaning);
@@ -259,9 +266,9 @@ public final class AnswerTable {
             return found(request, answer == null ? null : recorded);
         }
         if (rules.convention.equals("new") && row == Row.CAS) {
-            return answer == null || answer.equals(false)
+            return Boolean.FALSE.equals(answer)
                     ? Status.MISMATCH
-                    : left(request, recorded);
+                    : left(request, answer == null ? null : recorded);
         }
         if (answer == null) {
             shapes.add(Shape.NULL);
@@ -310,7 +317,7 @@ public final class AnswerTable {
 
     /// The answer is what the key holds afterwards.
     static Meaning left(Request request, @Nullable Object value) {
-        return request.isReplacement(value) ? Status.DONE : new Found(value);
+        return request.isReplacement(value) ? new Meaning.SwappedOrSame() : new Found(value);
     }
 
     private Meaning truth(boolean truth) {

@@ -17,9 +17,12 @@ record Encoding(AnswerTable table) {
         if (table.rules.convention.equals("bytes")) {
             return text(value);
         }
+        if (isZeroValue(value) && request.mayBeAbsent()) {
+            table.zeroValues.add(UserRules.spelling(value));
+        }
         if (value != null && !request.isValue(value)) {
             Object text = text(value);
-            if (value.equals("") || value.equals(0L) || value.equals(-1L)) {
+            if (isZeroValue(value)) {
                 table.suggest(Weight.USUAL, "=" + UserRules.spelling(value) + ":absent");
             } else if (!value.equals(text)
                     && (request.isValue(text) || request.isValue(Status.bare(text)))) {
@@ -27,6 +30,10 @@ record Encoding(AnswerTable table) {
             }
         }
         return value;
+    }
+
+    static boolean isZeroValue(@Nullable Object value) {
+        return value != null && (value.equals("") || value.equals(0L) || value.equals(-1L));
     }
 
     /// One driver answers an id as 7, and another as "7".

@@ -24,6 +24,11 @@ public interface Request {
     /// Whether a client sent this value to the same key, or the key began with it.
     boolean isValue(@Nullable Object answer);
 
+    /// Whether the key may have been absent, as far as the model can leave that open.
+    default boolean mayBeAbsent() {
+        return false;
+    }
+
     /// Whether such a value is a map.
     boolean holdsMaps();
 

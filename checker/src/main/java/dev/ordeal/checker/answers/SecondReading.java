@@ -92,7 +92,13 @@ public record SecondReading(String f, String rule, Weight weight) {
                         nulls && (tokens || some(TRUE, DONE)));
             }
             switch (table.row) {
-                case READ -> usual("=http", statuses);
+                case READ -> {
+                    usual("=http", statuses);
+                    // A client that has a word for nothing needs no zero value.
+                    if (!some(ABSENT)) {
+                        table.zeroValues.forEach(zero -> usual("=" + zero + ":absent", true));
+                    }
+                }
                 case WRITE -> {
                     Weight weight =
                             some(TRUE, DONE, MISSING, NULL, ECHO) ? Weight.USUAL : Weight.STRONG;
@@ -141,16 +147,24 @@ public record SecondReading(String f, String rule, Weight weight) {
                             some(ZERO) ? Weight.USUAL : Weight.WEAK,
                             errno,
                             bare && some(ZERO, ONE, OTHER_NUMBER) && !some(NULL));
-                    add(Weight.WEAK, "=null:refused", bare && some(NULL) && !some(ZERO, ECHO));
+                    add(
+                            some(VALUE) ? Weight.USUAL : Weight.WEAK,
+                            "=null:refused",
+                            bare && some(NULL) && !some(ZERO, ECHO));
                     usual(
                             "=old",
                             !some(DONE, REFUSED)
                                     && some(VALUE, OTHER_NUMBER)
                                     && (table.f.equals("cas") || some(NULL)));
+                    // Answers that are all 1, or all 0, say done or refused, even if that is a
+                    // value.
+                    boolean binary = some(ZERO, ONE) && !some(OTHER_NUMBER);
+                    boolean values =
+                            binary ? some(ZERO) && some(ONE) && !some(NO_VALUE) : some(VALUE);
                     add(
-                            some(OTHER_NUMBER) ? Weight.USUAL : Weight.WEAK,
+                            binary ? Weight.WEAK : Weight.USUAL,
                             "=new",
-                            table.f.equals("cas") && some(VALUE) && !some(TRUE, DONE, NO_VALUE));
+                            table.f.equals("cas") && bare && values);
                     usual(
                             "=count",
                             some(OTHER_NUMBER)

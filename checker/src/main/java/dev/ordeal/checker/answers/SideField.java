@@ -126,7 +126,9 @@ record SideField(String path, @Nullable Object value) {
                 table.suggest(mongo ? Weight.STRONG : Weight.USUAL, field + "=null:refused");
             } else if (request.isValue(value)) {
                 table.suggest(Weight.USUAL, field + "=old");
-                table.suggest(Weight.USUAL, field + "=new");
+                if (!request.isReplacement(value)) {
+                    table.suggest(Weight.USUAL, field + "=new");
+                }
             }
         }
     }

@@ -33,6 +33,12 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
 
     Meaning open(@Nullable Object answer) {
         Status named = rules.outcome("", answer);
+        if (named == Status.ABSENT
+                && row == Row.READ
+                && answer != null
+                && Encoding.isZeroValue(answer)) {
+            return new Meaning.ValueOrAbsent(answer);
+        }
         if (named != null) {
             return named;
         }

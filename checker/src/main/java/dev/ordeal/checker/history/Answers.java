@@ -26,6 +26,8 @@ final class Answers {
     private static final int LONGEST_WORDS = 300;
 
     private static final String IF_PRESENT = "delete-if-present";
+    private static final String OR_ABSENT = "read-or-absent";
+    private static final String OR_SAME = "cas-or-same";
     private static final String ADD_AND_GET = "add-and-get";
 
     /// Their reads answer lists that nobody wrote.
@@ -42,6 +44,7 @@ final class Answers {
     private final HistoryBuilder builder;
     private final Columns columns;
     private final Values values;
+    private final int blank;
     private final Import how;
     private final Vocabulary vocabulary;
     private final Map<String, UserRules> rules;
@@ -50,6 +53,10 @@ final class Answers {
     private final Map<Integer, Boolean> wrappingFields = new HashMap<>();
     private final Map<String, String> unclear = new LinkedHashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
+
+    /// By key: the earliest return of a write that was done.
+    private final Map<Integer, Integer> filledRanks = new HashMap<>();
+
     private @Nullable WrittenValues written;
 
     /// The history before the first change.
@@ -59,6 +66,7 @@ final class Answers {
         this.builder = builder;
         columns = builder.columns;
         values = columns.values;
+        blank = values.find("");
         how = columns.how;
         vocabulary = how.vocabulary();
         rules = new OperationNames(how).rules(how.answers());
@@ -85,6 +93,9 @@ final class Answers {
                     || (vocabulary.replies().containsKey(f)
                             && (!table.row().isOwn() || values.isText(columns.result[i])))) {
                 new Call(i, f, table).read();
+            }
+            if (table.row() == Row.WRITE && columns.outcome[i] == HistoryBuilder.OK) {
+                filledRanks.merge(columns.key[i], columns.returnRank[i], Math::min);
             }
         }
         tables.forEach((f, table) -> {
@@ -238,11 +249,12 @@ final class Answers {
                 long number = values.asLong(answer);
                 return row.shows()
                         && number != -1
-                        && (number != 0 || isWritten(answer))
+                        && (number != 0 || (isWritten(answer) && !mayBeAbsent()))
                         && (number < 400 || number > 599);
             }
             return row.shows()
                     && values.isText(answer)
+                    && answer != blank
                     && (values.bytes(answer) > LONGEST_WORDS || isWritten(answer));
         }
 
@@ -292,6 +304,13 @@ final class Answers {
                 case Meaning.Changed() when vocabulary.denial(f) == Denial.FALSE ->
                         done(values.of(true));
                 case Meaning.Changed() -> take(Status.DONE);
+                case Meaning.ValueOrAbsent(Object zero) -> valueOrAbsent(zero);
+                case Meaning.SwappedOrSame() -> {
+                    take(Status.DONE);
+                    if (f.equals("cas") && mayBecome(OR_SAME)) {
+                        rename(OR_SAME);
+                    }
+                }
                 case Meaning.Bare bare -> throw new IllegalStateException("not looked up: " + bare);
                 case Status.DONE -> done(plainSuccess());
                 case Status.UNKNOWN -> {
@@ -351,20 +370,32 @@ final class Answers {
             }
             done(values.of(value == null && row == Row.READ ? how.nothing() : value));
             if (row == Row.SUM && argument() != null && mayBecome(ADD_AND_GET)) {
-                recorded();
+                rename(ADD_AND_GET);
                 columns.argument[i] =
                         values.isLong(columns.argument[i]) || f.equals("decrement")
                                 ? values.ofLong(amount())
                                 : columns.argument[i];
-                columns.f[i] = columns.names.ofText(ADD_AND_GET);
             }
+        }
+
+        private void valueOrAbsent(Object zero) {
+            boolean possible =
+                    mayBecome(OR_ABSENT) && (isValue(zero) || isWritten(WrittenValues.A_SUM));
+            value(possible ? zero : null);
+            if (possible && mayBeAbsent()) {
+                rename(OR_ABSENT);
+            }
+        }
+
+        private void rename(String name) {
+            recorded();
+            columns.f[i] = columns.names.ofText(name);
         }
 
         private void deleted(String name, @Nullable Object found) {
             if (mayBecome(name)) {
-                recorded();
                 done(values.of(found));
-                columns.f[i] = columns.names.ofText(name);
+                rename(name);
             } else if (Boolean.FALSE.equals(found)) {
                 ended(HistoryBuilder.FAILED, Values.NONE, "absent");
             }
@@ -443,6 +474,15 @@ final class Answers {
         @Override
         public boolean isValue(@Nullable Object answer) {
             return isWritten(values.of(answer));
+        }
+
+        @Override
+        public boolean mayBeAbsent() {
+            boolean filled =
+                    filledRanks.getOrDefault(columns.key[i], History.NEVER) < columns.invokeRank[i];
+            return (!filled || isWritten(WrittenValues.A_DELETION))
+                    && f.matches("get|read")
+                    && mayBecome(OR_ABSENT);
         }
 
         @Override

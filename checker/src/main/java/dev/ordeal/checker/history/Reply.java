@@ -31,13 +31,14 @@ public enum Reply {
     public static Reply usual(String f) {
         return switch (f) {
             case "read", "get", "dequeue", "pop", "poll", "receive", "peek" -> VALUE;
-            case "swap", "get-and-set", "get-and-delete" -> VALUE;
+            case "swap", "get-and-set", "get-and-delete", "read-or-absent" -> VALUE;
             case "drain" -> ELEMENTS;
             case "size", "len", "generate" -> NUMBER;
             case "exists", "contains", "delete-if-present" -> TRUTH;
             case "write", "put", "set", "append", "enqueue", "push", "insert", "send" -> RECEIPT;
             case "cas", "put-if-absent", "compare-and-delete", "offer", "remove" -> SUCCESS;
             case "ack", "nack", "transfer", "release", "unlock", "refresh", "renew" -> SUCCESS;
+            case "cas-or-same" -> SUCCESS;
             case "acquire", "lock" -> GRANT;
             case "delete" -> REMOVAL;
             case "add", "add-and-get", "increment", "decrement" -> SUM;

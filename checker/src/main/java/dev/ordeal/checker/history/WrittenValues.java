@@ -2,9 +2,12 @@ package dev.ordeal.checker.history;
 
 import dev.ordeal.checker.history.HistoryBuilder.Columns;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// The values that clients sent to each key, and those that the object began with.
 final class WrittenValues {
@@ -12,6 +15,11 @@ final class WrittenValues {
     static final int A_MAP = -2;
 
     static final int A_LIST = -3;
+
+    /// Stand for what increments and deletions leave.
+    static final int A_SUM = -4;
+
+    static final int A_DELETION = -5;
 
     private final Set<Integer> initial = new HashSet<>();
 
@@ -24,7 +32,15 @@ final class WrittenValues {
         LongStream.Builder sent = LongStream.builder();
         int watch = columns.names.ofText("watch");
         int cas = columns.names.ofText("cas");
+        Map<Integer, Integer> effects = new HashMap<>();
+        Stream.of("increment", "decrement").forEach(f -> effects.put(columns.names.find(f), A_SUM));
+        Stream.of("delete", "delete-if-present", "get-and-delete", "compare-and-delete")
+                .forEach(f -> effects.put(columns.names.find(f), A_DELETION));
         for (int i = 0; i < columns.size; i++) {
+            Integer effect = effects.get(columns.f[i]);
+            if (effect != null) {
+                sent.add(pair(columns.key[i], effect));
+            }
             // The argument of a watch is a revision.
             int argument = columns.f[i] == watch ? Values.NONE : columns.argument[i];
             boolean both = columns.f[i] == cas && values.isList(argument);

@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /// One value that operations read, replace, and compare and set: what registers and the keys of stores have in common.
+///
+/// Two operations are for answers that fit two states. `read-or-absent` found its answer or nothing. `cas-or-same` swapped, or found
+/// its new value there.
 interface Cell extends OwnModel<Object> {
     Map<String, Access> ACCESSES =
             Map.ofEntries(
@@ -22,6 +25,12 @@ interface Cell extends OwnModel<Object> {
             case "get", "read" -> only(call.couldAnswer(state, this::holds), state);
             case "put", "write" -> Optional.of(call.argument());
             case "cas" -> OwnModel.cas(state, call, this::holds);
+            case "read-or-absent" ->
+                    only(state.equals(deleted()) || call.couldAnswer(state, this::holds), state);
+            case "cas-or-same" ->
+                    only(
+                            holds(state, call.expected()) || holds(state, call.replacement()),
+                            call.replacement());
             case "exists" -> only(call.couldAnswer(!state.equals(deleted())), state);
             case "delete-if-present" -> only(call.couldAnswer(!state.equals(deleted())), deleted());
             case "get-and-delete" -> only(call.couldAnswer(state, this::holds), deleted());

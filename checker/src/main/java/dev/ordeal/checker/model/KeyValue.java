@@ -14,9 +14,9 @@ import java.util.Set;
 ///
 /// @param initial the value of a key before its first write; the empty text for stores that have no absent keys
 @Knows(
-        reads = "get read exists",
+        reads = "get read exists read-or-absent",
         takes = "get-and-delete delete-if-present",
-        writes = "put write append",
+        writes = "put write append cas-or-same",
         changes = "delete increment decrement",
         refusable = "cas put-if-absent compare-and-delete",
         also = {

@@ -4,8 +4,8 @@ import java.util.Optional;
 
 /// A register with `read`, `write` and `cas`. It is initially absent by default.
 @Knows(
-        reads = "read",
-        writes = "write",
+        reads = "read read-or-absent",
+        writes = "write cas-or-same",
         refusable = "cas",
         also = {Also.READ, Also.WRITE, Also.CAS})
 public record Register(String name, Object initial) implements Cell {

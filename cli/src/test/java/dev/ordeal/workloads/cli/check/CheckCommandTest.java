@@ -216,7 +216,7 @@ final class CheckCommandTest {
                 "prose              | line 1: looks like no known format: name it with --format",
                 "twice              | line 2: process 0 invokes read while its read",
                 "longest            | line 1: a value is longer than 20,000,000 characters",
-                "mutex              | the model register has no operation \"acquire\" (it knows read, write, cas): choose another",
+                "mutex              | the model register has no operation \"acquire\" (it knows read, read-or-absent, write, cas-or-same, cas): choose another",
                 "pair               | a cas needs the value [expected, new]",
                 "half               | line 1: ",
                 "tuples.edn         | to be read with --tuples",
