@@ -29,7 +29,7 @@ public record Fields(Map<String, @Nullable Object> all) {
     public static final String REVISION = "(mod)?rev(ision)?|ver(sion)?";
 
     /// These are no part of an answer.
-    public static final String INCIDENTAL =
+    static final String INCIDENTAL =
             "key|node|server|owner|client|holder|ttl|ts|.*time(stamp|out)?|.*[mn]s|expir.*|took|latency|attempts?|retries|(member|cluster|req(uest)?|trace|span|op|lease)id|raftterm";
 
     private static final String ERROR =

@@ -15,6 +15,18 @@ public final class ReturnLine {
     private static final String ANSWER = Fields.OUTPUT + "|got|seen|won|added";
     private static final String SUM = "new(value)?|total|count(er)?|sum|remaining|balance|n";
 
+    private static final String VALUE = ".*val(ue)?|read|observed|item|element";
+    private static final String OF_READS_AND_WRITES =
+            String.join(
+                    "|",
+                    ANSWER,
+                    VALUE,
+                    Fields.ROWS,
+                    Fields.CHANGED,
+                    Fields.REVISION,
+                    Fields.START_REVISION,
+                    "header|reason|message|msg");
+
     private final AnswerTable table;
     private final Request request;
     private final Fields line;
@@ -29,6 +41,15 @@ public final class ReturnLine {
         this.event = event;
         row = table.row;
         line = fields.only((name, value) -> !isIgnored(fields, name, value));
+    }
+
+    /// Whether a reader must keep a field that the user does not name. Reads and writes are most lines, and need few.
+    public static boolean mayNeed(String name, boolean readsOrWrites) {
+        return Fields.isStatus(name, true)
+                || name.equals("state")
+                || (readsOrWrites
+                        ? Fields.matches(name, OF_READS_AND_WRITES)
+                        : !Fields.matches(name, Fields.INCIDENTAL));
     }
 
     private boolean isIgnored(Fields fields, String name, @Nullable Object value) {
@@ -143,9 +164,7 @@ public final class ReturnLine {
                             || (value instanceof String && Status.status(value) == Status.MISMATCH);
             if (Fields.matches(name, answerNames()) && !(row.shows() && line.has(RESULT))) {
                 strong(name, "value");
-            } else if (row.shows()
-                    && Fields.matches(
-                            name, answerNames() + "|.*val(ue)?|read|observed|item|element")) {
+            } else if (row.shows() && Fields.matches(name, answerNames() + "|" + VALUE)) {
                 table.suggest(Weight.USUAL, "." + name + "=value");
             } else if (row == Row.CAS && refusal) {
                 table.suggest(

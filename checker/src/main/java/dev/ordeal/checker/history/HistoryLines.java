@@ -1,6 +1,7 @@
 package dev.ordeal.checker.history;
 
 import dev.ordeal.checker.answers.Fields;
+import dev.ordeal.checker.answers.ReturnLine;
 import dev.ordeal.checker.answers.Status;
 import dev.ordeal.checker.answers.UserRules;
 import java.util.HashMap;
@@ -67,6 +68,9 @@ final class HistoryLines {
 
     /// Most lines have the same other fields, and share them.
     private final Map<Fields, Fields> shared = new HashMap<>();
+
+    /// By operation: whether each of the other fields is kept.
+    private final Map<String, Map<String, Boolean>> keptFields = new HashMap<>();
 
     private final Map<String, UserRules> rules;
 
@@ -173,25 +177,36 @@ final class HistoryLines {
         if (line.others == null) {
             return null;
         }
-        Fields others = Fields.of(line.others);
-        if (!columns.verbatim) {
-            line.others.forEach((name, value) -> {
-                if (!unused.contains(name) && !isUsed(f, Fields.plainName(name), value)) {
-                    unused.add(name);
-                }
-            });
-            if (!type.equals("ok")
-                    && others.first("status") instanceof Long code
-                    && Fields.status("status", code) == Status.ABSENT) {
-                line.error = names.ofText("not found");
-            }
+        Map<String, Boolean> known = keptFields.computeIfAbsent(f, first -> new HashMap<>());
+        line.others
+                .entrySet()
+                .removeIf(field ->
+                        !known.computeIfAbsent(
+                                field.getKey(), name -> keeps(f, name, field.getValue())));
+        if (line.others.isEmpty()) {
+            return null;
         }
-        Fields kept =
-                others.only((name, value) ->
-                        isNamed(f, name)
-                                || !Fields.matches(name, Fields.INCIDENTAL)
-                                || Fields.isStatus(name, value));
-        return kept.all().isEmpty() ? null : kept;
+        Fields others = Fields.of(line.others);
+        if (!columns.verbatim
+                && !type.equals("ok")
+                && others.first("status") instanceof Long code
+                && Fields.status("status", code) == Status.ABSENT) {
+            line.error = names.ofText("not found");
+        }
+        return others;
+    }
+
+    /// Decides about a field at its first sight, and notes an unknown one.
+    private boolean keeps(String f, String field, @Nullable Object value) {
+        String name = Fields.plainName(field);
+        if (!columns.verbatim && !isUsed(f, name, value)) {
+            unused.add(field);
+        }
+        Reply reply = how.vocabulary().replies().getOrDefault(f, Reply.usual(f));
+        return isNamed(f, name)
+                || ReturnLine.mayNeed(
+                        name,
+                        reply == Reply.VALUE || reply == Reply.RECEIPT || reply == Reply.STEPS);
     }
 
     private boolean isNamed(String f, String field) {
