@@ -119,7 +119,7 @@ public final class ZooKeeper extends JavaSystem implements Leadership, SelfConta
         String answer = Session.srvr(node.address(CLIENT), timeout);
         Matcher transaction = TRANSACTION.matcher(answer);
         long last = transaction.find() ? Long.parseLong(transaction.group(1), 16) : 0;
-        return NodeStatus.of(
-                node.id(), answer.contains("Mode: leader"), last >>> 32, last & 0xffff_ffffL);
+        boolean leads = answer.contains("Mode: leader") || answer.contains("Mode: standalone");
+        return NodeStatus.of(node.id(), leads, last >>> 32, last & 0xffff_ffffL);
     }
 }
