@@ -71,6 +71,7 @@ public record ExploredHunt(
                                     "explore",
                                     bug.workload(),
                                     "--json",
+                                    "--shrink=0s",
                                     "--seed",
                                     "" + seed,
                                     "--budget",

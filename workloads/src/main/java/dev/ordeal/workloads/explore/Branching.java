@@ -84,7 +84,8 @@ record Branching(Scenario plan, Attempt run, Predicate<Scenario> isBad, BooleanS
                         between(moments.get(jump - 1).atNanos(), moments.get(jump).atNanos())));
     }
 
-    private Inevitability.Moment measure(long atNanos) throws InterruptedException {
+    /// The plan with only those strikes that had come at a time of its run.
+    static Scenario struckBy(long atNanos, Scenario plan, Attempt run) {
         long loadNanos = Behaviours.phaseNanos(run.history(), RunPhase.LOAD);
         Set<Integer> struck =
                 run.history()
@@ -92,14 +93,17 @@ record Branching(Scenario plan, Attempt run, Predicate<Scenario> isBad, BooleanS
                         .filter(event -> event.timeNanos() <= atNanos)
                         .map(event -> event.fault().id())
                         .collect(Collectors.toSet());
-        Scenario begun =
-                plan.withStrikes(
-                        plan.plan().strikes().stream()
-                                .filter(strike ->
-                                        strike.trigger() == null
-                                                ? loadNanos + strike.atNanos() <= atNanos
-                                                : struck.contains(strike.id()))
-                                .toList());
+        return plan.withStrikes(
+                plan.plan().strikes().stream()
+                        .filter(strike ->
+                                strike.trigger() == null
+                                        ? loadNanos + strike.atNanos() <= atNanos
+                                        : struck.contains(strike.id()))
+                        .toList());
+    }
+
+    private Inevitability.Moment measure(long atNanos) throws InterruptedException {
+        Scenario begun = struckBy(atNanos, plan, run);
         Timing timing = Objects.requireNonNull(plan.timing());
         List<Campaign.Unit<Boolean>> branches = new ArrayList<>();
         for (int seed = 1; seed <= BRANCHES; seed++) {

@@ -10,6 +10,7 @@ import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.ProcessorTime;
 import dev.ordeal.workloads.session.Session;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
@@ -29,11 +30,10 @@ public final class Exploration {
         /// Begins the recorded run of a violated plan.
         Session begin(Scenario scenario);
 
-        /// Hears of the file with the whole plan of the next finding. A shrunk one has too few operations to show that a fix holds.
-        default void keptPlan(String file) {}
-
         /// Takes a finding, and tells whether the search goes on.
-        boolean found(Scenario shrunk, RunDirectory run, JudgedRun judged);
+        ///
+        /// @param wholePlan the file of the try. A shrunk plan has too few operations to show that a fix holds
+        boolean found(Scenario shrunk, Path wholePlan, RunDirectory run, JudgedRun judged);
     }
 
     /// The state of a search, with the real time since a try showed a new behaviour.
@@ -66,8 +66,9 @@ public final class Exploration {
     /// Searches. Call it once.
     ///
     /// @param budget for the tries; the last violation is shrunk and explained after it
+    /// @param shrinking for shrinking and explaining each violation
     /// @throws ClusterException if the system does not run at all
-    public SearchSummary run(Campaign workers, Duration budget, long mostTries)
+    public SearchSummary run(Campaign workers, Duration budget, Duration shrinking, long mostTries)
             throws InterruptedException {
         CompletableFuture<Void> timer =
                 CompletableFuture.runAsync(
@@ -79,7 +80,7 @@ public final class Exploration {
                 tryUpTo((int) Math.min(mostTries, search.generationEnd()), workers);
                 Observation violated = suspect;
                 suspect = null;
-                if (violated != null && !investigate(violated)) {
+                if (violated != null && !investigate(violated, shrinking)) {
                     break;
                 }
             }
@@ -156,13 +157,13 @@ public final class Exploration {
     }
 
     /// @return whether the search goes on
-    private boolean investigate(Observation seen) throws InterruptedException {
+    private boolean investigate(Observation seen, Duration shrinking) throws InterruptedException {
         int index = search.tries();
         long cpuSeconds = Math.round(ProcessorTime.used().seconds());
         listener.note(
                 "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
                         .formatted(index, cpuSeconds, seen.sentence()));
-        Inquest inquest = new Inquest(tries, listener, () -> isInterrupted);
+        Inquest inquest = new Inquest(tries, shrinking, listener, () -> isInterrupted);
         Inquest.Result result =
                 inquest.hold(search.plan(index), search.planner.nodeCounts(), index).orElse(null);
         if (result == null) {
@@ -177,8 +178,8 @@ public final class Exploration {
                         Summary.of(result.judged().judgement()).sentence(),
                         result.run().path().toString(),
                         cpuSeconds));
-        listener.keptPlan(String.valueOf(journal.planOf(index)));
-        return listener.found(result.plan(), result.run(), result.judged());
+
+        return listener.found(result.plan(), journal.planOf(index), result.run(), result.judged());
     }
 
     private void write(Observation seen, @Nullable Discovery discovery) {

@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 
 /// What follows a violated try: its plan is shrunk, the moment is sought at which the violation became inevitable, and the run is recorded
 /// and repeated in a new process.
-record Inquest(Tries tries, Exploration.Listener listener, BooleanSupplier isInterrupted) {
+///
+/// @param time of which the shrinking gets about two thirds; zero: the run is only recorded and repeated
+record Inquest(
+        Tries tries, Duration time, Exploration.Listener listener, BooleanSupplier isInterrupted) {
     private static final int FEWEST_SHRINKING_RUNS = 50;
     private static final int MOST_SHRINKING_RUNS = 500;
-
-    /// For shrinking, and again for the moment.
-    private static final Duration LONGEST = Duration.ofMinutes(1);
 
     record Result(Scenario plan, RunDirectory run, JudgedRun judged) {}
 
@@ -42,6 +42,9 @@ record Inquest(Tries tries, Exploration.Listener listener, BooleanSupplier isInt
     /// @return empty if the violation does not repeat
     Optional<Result> hold(Scenario found, List<Integer> nodeCounts, int triesBefore)
             throws InterruptedException {
+        if (time.isZero()) {
+            return recorded(found, null);
+        }
         Attempt first =
                 attempt(found)
                         .filter(run -> !run.outcome().judgement().violated().isEmpty())
@@ -79,18 +82,18 @@ record Inquest(Tries tries, Exploration.Listener listener, BooleanSupplier isInt
                                 || cause.equals(Observation.cause(other.outcome().judgement())));
     }
 
-    /// Without what was planned after the evidence: the run is the same until then.
+    /// Without what came after the evidence: the run is the same until then.
     private Scenario trimmed(Scenario found, Attempt run, Predicate<Attempt> showsIt) {
-        long end =
-                Branching.evidenceNanos(run)
-                        - Behaviours.phaseNanos(run.history(), RunPhase.LOAD)
-                        + Stretch.MILLI;
-        Scenario shorter = found.until(Math.clamp(end, 1, found.spec().time().toNanos()));
+        long evidence = Branching.evidenceNanos(run);
+        long end = evidence - Behaviours.phaseNanos(run.history(), RunPhase.LOAD) + Stretch.MILLI;
+        Scenario shorter =
+                Branching.struckBy(evidence, found, run)
+                        .until(Math.clamp(end, 1, found.spec().time().toNanos()));
         return attempt(shorter).filter(showsIt).isPresent() ? shorter : found;
     }
 
     private Scenario ending(Scenario plan, Predicate<Attempt> showsIt) {
-        long deadline = System.nanoTime() + LONGEST.toNanos() / 2;
+        long deadline = System.nanoTime() + time.toNanos() / 6;
         return Endings.of(plan).stream()
                 .takeWhile(ending -> System.nanoTime() - deadline < 0)
                 .filter(ending -> attempt(ending).filter(showsIt).isPresent())
@@ -116,7 +119,7 @@ record Inquest(Tries tries, Exploration.Listener listener, BooleanSupplier isInt
         Shrinker.Bounds bounds =
                 new Shrinker.Bounds(
                         Math.min(MOST_SHRINKING_RUNS, FEWEST_SHRINKING_RUNS + triesBefore / 8),
-                        LONGEST);
+                        time.dividedBy(2));
         try {
             Shrunk shrunk =
                     Shrinker.shrink(
@@ -141,7 +144,7 @@ record Inquest(Tries tries, Exploration.Listener listener, BooleanSupplier isInt
 
     private @Nullable Inevitability moment(Scenario plan, Predicate<Attempt> showsIt)
             throws InterruptedException {
-        long deadline = System.nanoTime() + LONGEST.toNanos();
+        long deadline = System.nanoTime() + time.toNanos() / 3;
         Attempt run = attempt(plan).filter(showsIt).orElse(null);
         if (run == null || plan.timing() == null) {
             return null;

@@ -98,14 +98,15 @@ record ExploredRuns(Violations violations, Path results, PrintWriter out) {
                     }
 
                     @Override
-                    public boolean found(Scenario shrunk, RunDirectory run, JudgedRun judged) {
+                    public boolean found(
+                            Scenario shrunk, Path wholePlan, RunDirectory run, JudgedRun judged) {
                         report(turn, shrunk, judged, typed);
                         return true;
                     }
                 };
         SearchSummary summary =
                 command.exploration(command.space(seed), results, listener)
-                        .run(new Threads(), budget, mostTries);
+                        .run(new Threads(), budget, command.shrinking(budget), mostTries);
         // The search has weighed its tries: some are always too harsh to prove anything.
         if (summary.exitCode() == ExitCode.UNDECIDED) {
             turn.count(ExitCode.UNDECIDED, Math.max(1, summary.tries()));

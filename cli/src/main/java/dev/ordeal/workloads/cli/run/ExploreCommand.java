@@ -73,9 +73,15 @@ public final class ExploreCommand extends OrdealCommand {
             names = "--budget",
             paramLabel = "DURATION",
             defaultValue = "10m",
-            description =
-                    "How long to search, on all cores. To shrink and explain a violation takes up to about two minutes more. Default: ${DEFAULT-VALUE}.")
+            description = "How long to search, on all cores. Default: ${DEFAULT-VALUE}.")
     private Duration budget;
+
+    @Option(
+            names = "--shrink",
+            paramLabel = "DURATION",
+            description =
+                    "About how long to shrink and explain a violation, also after the budget. 0s: only repeat it. Default: a quarter of the budget, from 30s to 2m.")
+    private @Nullable Duration shrink;
 
     @Option(
             names = "--tries",
@@ -143,7 +149,7 @@ public final class ExploreCommand extends OrdealCommand {
             record.announceDownload(Choices.system(space.base().system()));
             Interrupt handler = Interrupt.stopping(" the search", exploration::interrupt, messages);
             try (handler) {
-                summary = exploration.run(master.campaign(), budget, mostTries);
+                summary = exploration.run(master.campaign(), budget, shrinking(budget), mostTries);
             }
         }
         SearchText.print(summary, messages);
@@ -162,6 +168,13 @@ public final class ExploreCommand extends OrdealCommand {
         }
         messages.println(SearchText.verdict(summary));
         return summary.exitCode().number();
+    }
+
+    /// The time for each violation of a search with this budget.
+    public Duration shrinking(Duration ofSearch) {
+        return shrink == null
+                ? Duration.ofSeconds(Math.clamp(ofSearch.toSeconds() / 4, 30, 120))
+                : shrink;
     }
 
     /// What the options let a search draw.
@@ -200,7 +213,7 @@ public final class ExploreCommand extends OrdealCommand {
     /// The options that decide about the tries.
     private String identity() {
         Set<String> leftOut = new HashSet<>(OF_EXTENT);
-        leftOut.addAll(List.of("--results", "--plugins", "--private", "--keep"));
+        leftOut.addAll(List.of("--shrink", "--results", "--plugins", "--private", "--keep"));
         return String.join(" ", typed(leftOut));
     }
 

@@ -10,6 +10,7 @@ import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.Session;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -23,7 +24,6 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     private final List<String> command;
     private final PrintWriter messages;
     private final ProgressLine line;
-    private String wholePlan = "";
 
     /// @param command the arguments of another search of this system
     SearchPrinter(RecordOptions record, boolean keepGoing, List<String> command) {
@@ -59,7 +59,7 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     }
 
     @Override
-    public boolean found(Scenario shrunk, RunDirectory run, JudgedRun judged) {
+    public boolean found(Scenario shrunk, Path wholePlan, RunDirectory run, JudgedRun judged) {
         line.close();
         messages.print(judged.text());
         Inevitability.read(run).ifPresent(this::print);
@@ -69,14 +69,11 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
         messages.println(
                 "to test a fix: "
                         + Program.command(
-                                Stream.concat(command.stream(), Stream.of("--around", wholePlan))
+                                Stream.concat(
+                                                command.stream(),
+                                                Stream.of("--around", wholePlan.toString()))
                                         .toList()));
         return keepGoing;
-    }
-
-    @Override
-    public void keptPlan(String file) {
-        wholePlan = file;
     }
 
     private void print(Inevitability moment) {
