@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.fault;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -29,28 +30,31 @@ public record Swizzle(Target target) implements OwnFault {
         List<NodeId> centre = target.victims(choice);
         RandomGenerator random = choice.random();
         // All begin in the first part of the strike, and end in the last part. In percent:
-        int beginning = List.of(0, 0, 0, 2, 40).get(random.nextInt(5));
-        int ending = List.of(10, 20, 20, 30, 55).get(random.nextInt(5));
-        boolean cutsAll = random.nextInt(3) > 0;
-        List<Course.Step> steps = new ArrayList<>();
-        for (Link link : choice.around(centre)) {
-            if (cutsAll || random.nextInt(3) > 0) {
-                steps.add(
-                        new Course.Step(
-                                random.nextInt(beginning + 1),
-                                100 - random.nextInt(ending),
-                                new Injection.Cut(List.of(link))));
-            }
-        }
-        if (steps.isEmpty()) {
+        int beginning = List.of(0, 0, 0, 0, 0, 0, 2, 40).get(random.nextInt(8));
+        int ending = List.of(12, 20, 20, 25, 30, 55).get(random.nextInt(6));
+        boolean cutsAll = random.nextInt(5) > 0;
+        List<Link> links = new ArrayList<>(choice.around(centre));
+        links.removeIf(link -> !cutsAll && random.nextInt(3) == 0);
+        if (links.isEmpty()) {
             return Optional.empty();
         }
+        Collections.shuffle(links, random);
+        if (random.nextInt(4) > 0) {
+            // As long as nobody hears it, nobody corrects what it makes of the past.
+            links.sort(Comparator.comparing(link -> centre.contains(link.from())));
+        }
+        List<Injection> lifted = new ArrayList<>();
+        links.forEach(link -> lifted.add(new Injection.Cut(List.of(link))));
         if (random.nextInt(5) > 0) {
             // Mostly first, because a paused node does not notice the order of the others.
-            int end = 100 - (random.nextInt(6) > 0 ? ending : random.nextInt(ending));
-            steps.add(
-                    new Course.Step(
-                            random.nextInt(beginning + 1), end, new Injection.Paused(centre)));
+            lifted.add(
+                    random.nextInt(6) > 0 ? 0 : random.nextInt(links.size() + 1),
+                    new Injection.Paused(centre));
+        }
+        List<Course.Step> steps = new ArrayList<>();
+        for (int i = 0; i < lifted.size(); i++) {
+            int end = 100 - ending + ending * (i + 1) / lifted.size();
+            steps.add(new Course.Step(random.nextInt(beginning + 1), end, lifted.get(i)));
         }
         steps.sort(Comparator.comparingInt(Course.Step::from));
         return Optional.of(new Course(steps));
