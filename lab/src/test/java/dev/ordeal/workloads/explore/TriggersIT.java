@@ -147,16 +147,46 @@ final class TriggersIT {
                                 "rename",
                                 new Strike(0, 0, MILLI, Faults.named("power one"), 1)
                                         .triggeredBy(
-                                                new Trigger(
-                                                        "rename values",
-                                                        null,
-                                                        1,
-                                                        false,
-                                                        0,
-                                                        true))));
+                                                new Trigger("rename values", 1, false).ofStart())));
 
         assertThat(struck(run).getFirst().timeNanos()).isLessThan(run.history().invokedNanos(0));
         assertThat(run.outcome().verdict()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    private static Strike leg(long atMillis, String event, long millis) {
+        return new Strike(0, atMillis * MILLI, millis * MILLI, Faults.named("pause one"), 1)
+                .triggeredBy(new Trigger(event, 1, true).ofRelay());
+    }
+
+    @Test
+    void aLegOfARelayLiftsTheOneBeforeOrComesWhenThatEnds() throws IOException {
+        Attempt run =
+                run(
+                        plan(
+                                        "rename",
+                                        leg(100, "answer *", 5_000),
+                                        leg(200, "answer *", 300),
+                                        leg(201, "send never", 100))
+                                .withNodes(2));
+        List<FaultInjected> legs = struck(run);
+        List<Long> lifted =
+                run.history()
+                        .nemesis(NemesisEvent.FaultLifted.class)
+                        .map(NemesisEvent::timeNanos)
+                        .toList();
+        assertThat(legs)
+                .extracting(leg -> leg.fault().fault())
+                .containsExactly(
+                        "pause one after \"answer *\"",
+                        "pause one after \"answer *\"",
+                        "pause one");
+        assertThat(legs.get(0).nodes())
+                .isNotEqualTo(legs.get(1).nodes())
+                .isEqualTo(legs.get(2).nodes());
+        long second = legs.get(1).timeNanos();
+        assertThat(second - legs.get(0).timeNanos()).isGreaterThan(99 * MILLI);
+        assertThat(lifted.getFirst() - second).isBetween(-5 * MILLI, 5 * MILLI);
+        assertThat(legs.get(2).timeNanos() - second).isBetween(295 * MILLI, 305 * MILLI);
     }
 
     @Test

@@ -61,7 +61,7 @@ public record Strike(
         return new Strike(id, atNanos, durationNanos, fault, choice, course, other, trigger);
     }
 
-    public Strike triggeredBy(Trigger event) {
+    public Strike triggeredBy(@Nullable Trigger event) {
         return new Strike(id, atNanos, durationNanos, fault, choice, course, null, event);
     }
 

@@ -11,33 +11,48 @@ import org.jspecify.annotations.Nullable;
 /// @param after whether the call is carried out first
 /// @param delayNanos the strike comes this much later, and the node is not held
 /// @param inStart whether the count begins with the first start of the nodes instead
+/// @param inRelay whether the strike is part of the plan's relay. Those with one time are a leg. A leg counts its time from the moment at
+///     which the leg before came, and lifts that one. If that one ends first, it comes without its event. Its first strike hits the node
+///     at the event, and the others hit nodes that are not under a fault of the relay
 public record Trigger(
         String event,
         @Nullable NodeId node,
         int nth,
         boolean after,
         long delayNanos,
-        boolean inStart) {
+        boolean inStart,
+        boolean inRelay) {
     public Trigger {
         if (event.isBlank() || nth < 1) {
             throw new IllegalArgumentException(
                     "a trigger needs an event, and counts from 1; not \"%s\" and %s"
                             .formatted(event, nth));
         }
+        if (inStart && inRelay) {
+            throw new IllegalArgumentException("a relay cannot begin in the first start");
+        }
     }
 
     /// A trigger for the events of any node under load, which holds that node.
     public Trigger(String event, int nth, boolean after) {
-        this(event, null, nth, after, 0, false);
+        this(event, null, nth, after, 0, false, false);
     }
 
     public Trigger delayed(long nanos) {
-        return new Trigger(event, node, nth, after, nanos, inStart);
+        return new Trigger(event, node, nth, after, nanos, inStart, inRelay);
+    }
+
+    public Trigger ofStart() {
+        return new Trigger(event, node, nth, after, delayNanos, true, false);
+    }
+
+    public Trigger ofRelay() {
+        return new Trigger(event, node, nth, after, delayNanos, false, true);
     }
 
     /// The event alone. Strikes that wait for the same one from the same time come together.
     public Trigger undelayed() {
-        return new Trigger(event, node, nth, after, 0, inStart);
+        return delayed(0);
     }
 
     /// `after "fsync wal"`

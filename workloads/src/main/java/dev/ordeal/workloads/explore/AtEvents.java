@@ -8,7 +8,7 @@ import java.util.List;
 /// append.
 record AtEvents() implements Way {
     @Override
-    public int weight() {
+    public int weight(Stretch stretch) {
         return 3;
     }
 

@@ -1,46 +1,78 @@
 package dev.ordeal.workloads.explore;
 
+import dev.ordeal.nemesis.fault.Chore;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Arrival;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
-/// Moves operations to the moments at which faults begin. A light load is cheap, but seldom has a message on its way just then.
+/// Moves operations to the moments at which faults begin and end. A light load is cheap, but seldom has a message on its way just then.
 final class Bursts {
-    private Bursts() {}
+    private final List<Arrival> arrivals;
+    private final Dice dice;
 
-    /// The same operations, of which a few come within a round trip before each strike.
-    static List<Arrival> around(List<Strike> strikes, List<Arrival> arrivals, Stretch stretch) {
-        Dice dice = stretch.dice();
-        List<Arrival> moved = new ArrayList<>(arrivals);
-        long size = dice.between(2, 6);
-        for (Strike strike : strikes) {
-            if (strike.trigger() == null && !strike.fault().isBackground()) {
-                move(
-                        moved,
-                        size,
-                        strike.atNanos() - stretch.roundTripNanos(),
-                        strike.atNanos(),
-                        dice);
-            }
-        }
-        return moved;
+    private Bursts(List<Arrival> arrivals, Dice dice) {
+        this.arrivals = new ArrayList<>(arrivals);
+        this.dice = dice;
     }
 
-    /// Takes those that follow, which would mostly wait for the fault.
-    private static void move(
-            List<Arrival> arrivals, long count, long fromNanos, long toNanos, Dice dice) {
-        int first =
-                (int) arrivals.stream().takeWhile(arrival -> arrival.atNanos() <= toNanos).count();
-        for (int i = first; i < Math.min(arrivals.size(), first + count); i++) {
-            Arrival later = arrivals.get(i);
-            arrivals.set(
-                    i,
-                    new Arrival(
-                            dice.between(Math.max(0, fromNanos), toNanos),
-                            later.slot(),
-                            later.operation()));
+    /// The same operations, of which a few are under way when a strike begins. Often the reads of its time wait for its end: by then
+    /// there are changes that a returning node has missed.
+    static List<Arrival> around(List<Strike> strikes, List<Arrival> arrivals, Stretch stretch) {
+        Dice dice = stretch.dice();
+        Bursts bursts = new Bursts(arrivals, dice);
+        long size = dice.between(3, 8);
+        boolean readsLate = dice.percent(80);
+        for (Strike strike : strikes) {
+            if (strike.trigger() != null
+                    || strike.fault().isBackground()
+                    || strike.fault() instanceof Chore) {
+                continue;
+            }
+            long at = strike.atNanos();
+            long end = strike.endNanos();
+
+            int nodes = dice.percent(75) ? stretch.spec().nodes() : 1;
+            long chosen = dice.between(0, nodes - 1);
+            // Mostly one node alone is asked, because requests at the others can hide what becomes
+            // of its own.
+            long roundTrip = stretch.roundTripNanos();
+            bursts.move(
+                    it -> it.atNanos() > at - 2 * roundTrip && it.atNanos() <= at,
+                    Long.MAX_VALUE,
+                    at + 1,
+                    end);
+            bursts.move(
+                    it -> it.atNanos() > at && it.slot() % nodes == chosen,
+                    size,
+                    at - roundTrip,
+                    at);
+            if (readsLate) {
+                long late = end - strike.durationNanos() / 4;
+                bursts.move(
+                        it -> it.atNanos() > at && it.atNanos() < late && it.operation().reads(),
+                        Long.MAX_VALUE,
+                        late,
+                        end);
+            }
+        }
+        return bursts.arrivals;
+    }
+
+    private void move(Predicate<Arrival> wanted, long most, long fromNanos, long toNanos) {
+        for (int i = 0, moved = 0; i < arrivals.size() && moved < most; i++) {
+            Arrival arrival = arrivals.get(i);
+            if (wanted.test(arrival)) {
+                arrivals.set(
+                        i,
+                        new Arrival(
+                                dice.between(Math.max(0, fromNanos), toNanos),
+                                arrival.slot(),
+                                arrival.operation()));
+                moved++;
+            }
         }
         arrivals.sort(Comparator.comparingLong(Arrival::atNanos));
     }

@@ -11,14 +11,14 @@ import java.util.Optional;
 /// recoveries.
 record CrashPoints() implements Way {
     @Override
-    public int weight() {
+    public int weight(Stretch stretch) {
         return 4;
     }
 
     @Override
     public List<Strike> strikes(Stretch stretch) {
         Dice dice = stretch.dice();
-        List<Fault> crashes = crashesOfOne(stretch);
+        List<Fault> crashes = stretch.faultsOfOne(EventRule.CRASHES);
         List<Strike> strikes = new ArrayList<>();
         for (long count = dice.logBetween(8, 32); count > 0 && !crashes.isEmpty(); count--) {
             Optional<String> event =
@@ -46,35 +46,22 @@ record CrashPoints() implements Way {
     /// The same in the first start of the nodes.
     static List<Strike> inFirstStart(Stretch stretch) {
         Dice dice = stretch.dice();
-        List<Fault> crashes = crashesOfOne(stretch);
+        List<Fault> crashes = stretch.faultsOfOne(EventRule.CRASHES);
         List<Strike> strikes = new ArrayList<>();
         for (int i = 0; i < 4 && !crashes.isEmpty(); i++) {
             stretch.events()
                     .ofStart(dice)
                     .map(event ->
                             new Trigger(
-                                    event,
-                                    null,
-                                    (int) dice.logBetween(1, 2L * stretch.spec().nodes()),
-                                    dice.percent(50),
-                                    0,
-                                    true))
+                                            event,
+                                            (int) dice.logBetween(1, 2L * stretch.spec().nodes()),
+                                            dice.percent(50))
+                                    .ofStart())
                     .ifPresent(trigger ->
                             strikes.add(
                                     stretch.strike(0, Stretch.MILLI, dice.oneOf(crashes))
                                             .triggeredBy(trigger)));
         }
         return strikes;
-    }
-
-    /// Mostly power failures, which undo more.
-    static List<Fault> crashesOfOne(Stretch stretch) {
-        return EventRule.CRASHES.stream()
-                .flatMap(kind ->
-                        stretch
-                                .faults(fault ->
-                                        fault.kind().equals(kind) && EventRule.hitsOne(fault))
-                                .stream())
-                .toList();
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// Holds single messages, or starves single threads, best before a write or an fsync.
 record Delays() implements Way {
     @Override
-    public int weight() {
+    public int weight(Stretch stretch) {
         return 2;
     }
 

@@ -26,6 +26,7 @@ record EventRule(
         SOON_AFTER
     }
 
+    /// Mostly power failures, which undo more.
     static final List<String> CRASHES = List.of("power", "power", "kill");
 
     /// Crashes are most frequent, because the exact place matters most for them.

@@ -18,7 +18,7 @@ record MixedFaults() implements Way {
     private static final double USUAL_ELECTION_NANOS = 300e6;
 
     @Override
-    public int weight() {
+    public int weight(Stretch stretch) {
         return 3;
     }
 

@@ -12,6 +12,8 @@ import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.session.Attempt;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,8 @@ import java.util.regex.Pattern;
 /// What a try has shown.
 ///
 /// @param cause the same for tries that are not valid for the same reason; empty if it is valid
-/// @param outageNanos the longest time from a fault to the next change that was answered while it lasted; 0: there is none
+/// @param outageNanos the time from a fault to the next change that was answered while it lasted: the median for faults of the leader, and
+///     else the longest. 0: there is none
 /// @param behaviours with their times, see [Behaviours]
 record Observation(
         ExitCode result,
@@ -95,7 +98,8 @@ record Observation(
 
     private static long outage(History history) {
         Map<Integer, Long> struckNanos = new HashMap<>();
-        long longest = 0;
+        List<Long> outages = new ArrayList<>();
+        boolean hitsLeader = false;
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof NemesisEvent.FaultInjected struck) {
                 struckNanos.put(struck.fault().id(), struck.timeNanos());
@@ -104,11 +108,15 @@ record Observation(
                 long answered = firstChange(history, from);
                 // The last tenth may lie between the end of the fault and its line in the history.
                 if (answered - from < (lifted.timeNanos() - from) / 10 * 9) {
-                    longest = Math.max(longest, answered - from);
+                    outages.add(answered - from);
+                    hitsLeader = lifted.fault().fault().endsWith(" leader");
                 }
             }
         }
-        return longest;
+        Collections.sort(outages);
+        return outages.isEmpty()
+                ? 0
+                : hitsLeader ? outages.get(outages.size() / 2) : outages.getLast();
     }
 
     private static long firstChange(History history, long afterNanos) {

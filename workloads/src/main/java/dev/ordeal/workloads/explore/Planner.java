@@ -30,13 +30,13 @@ final class Planner {
 
     /// How often each number of nodes is drawn. Three show most of what five do, and cost less.
     private static final List<Integer> NODE_COUNTS =
-            List.of(3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 4, 1, 1);
+            List.of(3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 4, 1, 1, 1, 1);
 
     /// So many tries are brief, because a shallow bug is then cheap to find and to shrink.
     private static final int BRIEF_TRIES = 16;
 
-    private static final int NEW_TAILS_PERCENT = 25;
-    private static final int BURSTS_PERCENT = 70;
+    private static final int NEW_TAILS_PERCENT = 20;
+    private static final int BURSTS_PERCENT = 90;
     private static final int FIRST_START_PERCENT = 12;
 
     final EventCatalog events = new EventCatalog();
@@ -120,7 +120,7 @@ final class Planner {
                 : fresh(dice);
     }
 
-    /// Takes the leader away for long; where none is known, each of three nodes in turn.
+    /// Takes the leader away three times, for long; where none is known, each of three nodes in turn.
     private Candidate withoutLeader(Dice dice) {
         int nodes = surveyed.getFirst();
         List<Fault> possible =
@@ -142,7 +142,7 @@ final class Planner {
         List<NodeId> ids = space.base().services().nodes();
         List<Strike> strikes = new ArrayList<>();
         long at = SURVEY_PAUSE_NANOS;
-        for (int i = 0; i < (fault.aimsAtTheLeader() ? 1 : Math.min(3, nodes)); i++) {
+        for (int i = 0; i < Math.min(3, nodes); i++) {
             Strike strike = new Strike(0, at, SURVEY_FAULT_NANOS, fault, dice.seed());
             strikes.add(
                     fault.aimsAtTheLeader()
@@ -164,7 +164,10 @@ final class Planner {
                                         .stream())
                         .toList();
         // A quick system still has timers of about a second, such as that for a lost SYN.
-        long unit = dice.logBetween(electionNanos, Math.min(SECOND, 3 * electionNanos));
+        long unit =
+                dice.logBetween(
+                        electionNanos,
+                        Math.clamp(SECOND, 3 * electionNanos / 2, 3 * electionNanos));
         Candidate load = swarm.drawn(dice.oneOf(counts), unit, dice);
         Stretch stretch = stretch(load, 0, load.endNanos(), unit, dice);
         List<Strike> strikes = Way.drawSome(stretch);
@@ -254,7 +257,7 @@ final class Planner {
                 fromNanos,
                 toNanos,
                 unitNanos,
-                2 * timing.latencyNanos() + timing.syncNanos(),
+                timing,
                 space.pace(),
                 events,
                 dice);

@@ -63,9 +63,12 @@ final class Search {
     void learn(Lesson lesson) {
         int index = tries++;
         Observation seen = lesson.observation();
-        // The tails of a violated plan would show its violation again.
+        // The tails of a violated plan would show its violation again, and a survey is long and
+        // dull.
         Candidate plan =
-                seen.behaviours().isEmpty() || seen.result() != ExitCode.VALID
+                index < planner.surveys()
+                                || seen.behaviours().isEmpty()
+                                || seen.result() != ExitCode.VALID
                         ? null
                         : planner.draw(index);
         List<Corpus.Entry> entries = new ArrayList<>();

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.explore;
 
+import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.FaultPace;
@@ -12,18 +13,22 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param spec of the try, with the faults that may strike
 /// @param electionNanos how long this system takes to replace a leader: the unit of all durations
-/// @param roundTripNanos how long a message, an fsync and the answer take in this try
 /// @param pace the user's; null: there is none
 record Stretch(
         RunSpec spec,
         long fromNanos,
         long toNanos,
         long electionNanos,
-        long roundTripNanos,
+        Timing timing,
         @Nullable FaultPace pace,
         EventCatalog events,
         Dice dice) {
     static final long MILLI = 1_000_000;
+
+    /// How long a message, an fsync and the answer take.
+    long roundTripNanos() {
+        return 2 * timing.latencyNanos() + timing.syncNanos();
+    }
 
     long lengthNanos() {
         return toNanos - fromNanos;
@@ -31,6 +36,17 @@ record Stretch(
 
     List<Fault> faults(Predicate<Fault> wanted) {
         return spec.faults().stream().filter(wanted).toList();
+    }
+
+    List<Fault> faultsOfOne(List<String> kinds) {
+        return faults(kinds, EventRule::hitsOne);
+    }
+
+    /// Those of these kinds, as often as their kind is named.
+    List<Fault> faults(List<String> kinds, Predicate<Fault> wanted) {
+        return kinds.stream()
+                .flatMap(kind -> faults(wanted).stream().filter(fault -> fault.kind().equals(kind)))
+                .toList();
     }
 
     /// From a millisecond to several elections. At least half of all are [#noticeable].
@@ -47,8 +63,7 @@ record Stretch(
     Stretch part() {
         long length = dice.between(lengthNanos() / 2, lengthNanos());
         long from = dice.between(fromNanos, toNanos - length);
-        return new Stretch(
-                spec, from, from + length, electionNanos, roundTripNanos, pace, events, dice);
+        return new Stretch(spec, from, from + length, electionNanos, timing, pace, events, dice);
     }
 
     long anyTime() {

@@ -58,7 +58,7 @@ final class Swarm {
                         Math.max(
                                 SECOND,
                                 dice.logBetween(8 * electionNanos, 28 * electionNanos)
-                                        / (nodes == 1 ? 3 : 1)));
+                                        / (nodes == 1 ? 2 : 1)));
         long rate = Math.max(1, dice.logBetween(100, 700) * SECOND / length);
         long timeout =
                 Math.clamp(

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// A way to choose faults. No way wins everywhere, and one can hide the bugs of another: so half of all tries have a single one.
+/// A way to choose faults. No way wins everywhere, and one can hide the bugs of another: so most tries have a single one.
 interface Way {
     List<Way> ALL =
             List.of(
@@ -15,12 +15,12 @@ interface Way {
                     new LinkByLink(),
                     new AtEvents(),
                     new CrashPoints(),
-                    new Cascades(),
-                    new Failovers(),
+                    new Blackouts(),
+                    new BareQuorums(),
                     new Delays());
 
     /// How often it is drawn, beside the others.
-    int weight();
+    int weight(Stretch stretch);
 
     /// Empty if it has none of its faults.
     List<Strike> strikes(Stretch stretch);
@@ -28,9 +28,9 @@ interface Way {
     static List<Strike> drawSome(Stretch stretch) {
         Dice dice = stretch.dice();
         List<Way> left = new ArrayList<>();
-        ALL.forEach(way -> left.addAll(Collections.nCopies(way.weight(), way)));
+        ALL.forEach(way -> left.addAll(Collections.nCopies(way.weight(stretch), way)));
         List<Strike> strikes = new ArrayList<>();
-        while (!left.isEmpty() && (strikes.isEmpty() || dice.percent(45))) {
+        while (!left.isEmpty() && (strikes.isEmpty() || dice.percent(30))) {
             Way way = dice.oneOf(left);
             left.removeIf(way::equals);
             strikes.addAll(way.strikes(strikes.isEmpty() ? stretch : stretch.part()));

@@ -25,18 +25,22 @@ final class ArmedTriggers {
 
     /// Completes with the node that has reached the event, while it is held there; empty if the load was over first.
     CompletableFuture<Optional<NodeId>> reached(Trigger trigger, long fromNanos) {
-        return armed.computeIfAbsent(new Awaited(trigger.undelayed(), fromNanos), this::arm);
+        return armed.computeIfAbsent(
+                new Awaited(trigger.undelayed(), fromNanos),
+                awaited -> reached(trigger, fromNanos, over));
     }
 
-    private CompletableFuture<Optional<NodeId>> arm(Awaited awaited) {
+    /// The same for one caller, who gives up when `bound` completes.
+    CompletableFuture<Optional<NodeId>> reached(
+            Trigger trigger, long fromNanos, CompletableFuture<?> bound) {
         CompletableFuture<Optional<NodeId>> reached = new CompletableFuture<>();
         Cancellable breakpoint =
                 cluster.arm(
-                        awaited.trigger,
-                        awaited.fromNanos,
+                        trigger.undelayed(),
+                        fromNanos,
                         node -> reached.complete(Optional.of(node)));
         var unused =
-                over.thenRun(() -> {
+                bound.thenRun(() -> {
                     breakpoint.cancel();
                     reached.complete(Optional.empty());
                 });

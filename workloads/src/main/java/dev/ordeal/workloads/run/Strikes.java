@@ -56,7 +56,7 @@ final class Strikes {
     private final Recorder recorder;
     private final List<Strike> planned;
     private final boolean simulated;
-    private final CompletableFuture<Void> over;
+    private final LoadTime load;
     private final ArmedTriggers triggers;
     private long startedNanos;
 
@@ -65,6 +65,9 @@ final class Strikes {
 
     private final List<Strike> made = new ArrayList<>();
     private final Map<Integer, String> inForce = new TreeMap<>();
+
+    /// What lifts a strike of the relay before its time, by its id.
+    private final Map<Integer, CompletableFuture<Void>> reliefs = new HashMap<>();
 
     /// The ids of the strikes that have begun.
     private final Set<Integer> begun = new HashSet<>();
@@ -91,7 +94,7 @@ final class Strikes {
         this.scheduler = cluster.scheduler();
         this.recorder = recorder;
         this.planned = planned;
-        this.over = over;
+        this.load = new LoadTime(scheduler, over);
         this.triggers = new ArmedTriggers(cluster, over);
     }
 
@@ -139,14 +142,19 @@ final class Strikes {
         startedNanos = scheduler.nanos();
         List<Strike> foreground = new ArrayList<>();
         List<Strike> background = new ArrayList<>();
+        List<Strike> relay = new ArrayList<>();
         List<CompletableFuture<?>> all = new ArrayList<>(ofStart);
         for (Strike strike : planned) {
             if (strike.trigger() == null) {
                 (strike.fault().isBackground() ? background : foreground).add(strike);
+            } else if (strike.trigger().inRelay() && cluster.isExact()) {
+                relay.add(strike);
+                finished.add(strike.id()); // The load is not extended for it.
             } else if (!isOfStart(strike)) {
                 all.add(make(strike));
             }
         }
+        all.add(new Relay(cluster, triggers, load, this::makeInRelay).run(relay));
         Stream.of(foreground, background)
                 .flatMap(strikes -> successions(strikes).stream())
                 .forEach(strikes -> all.add(oneByOne(strikes.iterator(), null)));
@@ -181,12 +189,12 @@ final class Strikes {
     }
 
     private CompletableFuture<Void> oneByOne(Iterator<Strike> strikes, @Nullable Lifted before) {
-        if (over.isDone() || !strikes.hasNext()) {
+        if (load.isOver() || !strikes.hasNext()) {
             return completedFuture(null);
         }
         Strike strike = strikes.next();
-        return waitUntil(due(strike, before))
-                .thenCompose(due -> over.isDone() ? completedFuture(0L) : make(strike))
+        return load.waitUntil(due(strike, before))
+                .thenCompose(due -> load.isOver() ? completedFuture(0L) : make(strike))
                 .thenCompose(took -> {
                     finished.add(strike.id());
                     return oneByOne(strikes, new Lifted(strike, took));
@@ -216,7 +224,7 @@ final class Strikes {
         }
         return strike.moment() == null
                 ? make(strike, Optional.empty())
-                : reached(strike, strike.moment(), waitUntil(scheduler.nanos() + MOMENT_BOUND))
+                : reached(strike, strike.moment(), load.waitUntil(scheduler.nanos() + MOMENT_BOUND))
                         .thenCompose(node -> make(node.isEmpty() ? strike.at(null) : strike, node));
     }
 
@@ -230,17 +238,22 @@ final class Strikes {
                     if (node.isEmpty()) {
                         return skip(strike, "its event did not come");
                     }
-                    return trigger.delayNanos() <= 0
-                            ? makeAt(node.get(), strike)
-                            : waitUntil(scheduler.nanos() + trigger.delayNanos())
-                                    .thenCompose(due -> makeAt(node.get(), strike));
+                    return load.waitFor(trigger.delayNanos())
+                            .thenCompose(due -> makeAt(node.get(), strike));
                 });
+    }
+
+    private CompletableFuture<Long> makeInRelay(
+            Strike strike, NodeId node, CompletableFuture<Void> relief) {
+        begun.add(strike.id());
+        reliefs.put(strike.id(), relief);
+        return makeAt(node, strike);
     }
 
     /// A fault of the leader hits the leader, whichever node has reached the trigger.
     private CompletableFuture<Long> makeAt(NodeId node, Strike strike) {
         Optional<Course> course =
-                over.isDone() || strike.fault().aimsAtTheLeader()
+                load.isOver() || strike.fault().aimsAtTheLeader()
                         ? Optional.empty()
                         : strike.aimedAt(node, cluster.nodes());
         return course.isPresent() ? inject(strike, course.get()) : make(strike, Optional.empty());
@@ -269,7 +282,7 @@ final class Strikes {
 
     /// @param reached the node that has just reached the moment of the strike, which then hits it like a leader
     private CompletableFuture<Long> make(Strike strike, Optional<NodeId> reached) {
-        if (over.isDone()) {
+        if (load.isOver()) {
             return skip(strike, LOAD_OVER);
         }
         Course settled = strike.course();
@@ -307,7 +320,7 @@ final class Strikes {
             CompletableFuture<Void> due =
                     step.from() == 0
                             ? completedFuture(null)
-                            : waitUntil(began + part(strike, step.from()));
+                            : load.waitUntil(began + part(strike, step.from()));
             CompletableFuture<Long> last =
                     before.getOrDefault(step.injection(), completedFuture(0L));
             CompletableFuture<Long> done =
@@ -335,7 +348,7 @@ final class Strikes {
 
     private CompletableFuture<Long> inject(
             Strike strike, Course.Step step, long began, Set<Course.Step> left) {
-        if (step.from() > 0 && over.isDone()) {
+        if (step.from() > 0 && load.isOver()) {
             ended(strike, step, left);
             return completedFuture(0L);
         }
@@ -351,7 +364,9 @@ final class Strikes {
                     if (probe.asExpected()) {
                         effective.add(strike.id());
                     }
-                    return waitUntil(began + part(strike, step.to()));
+                    CompletableFuture<Void> end = load.waitUntil(began + part(strike, step.to()));
+                    CompletableFuture<Void> relief = reliefs.get(strike.id());
+                    return relief == null ? end : end.runAfterEither(relief, () -> {});
                 })
                 .exceptionally(failure -> {
                     LoggerFactory.getLogger(Strikes.class).warn("{} failed", strike, failure);
@@ -393,18 +408,11 @@ final class Strikes {
                     if (leader.isPresent()
                             || !strike.fault().aimsAtTheLeader()
                             || scheduler.nanos() >= untilNanos
-                            || over.isDone()) {
+                            || load.isOver()) {
                         return completedFuture(leader);
                     }
-                    return waitUntil(scheduler.nanos() + LEADER_INTERVAL)
+                    return load.waitUntil(scheduler.nanos() + LEADER_INTERVAL)
                             .thenCompose(later -> leader(strike, untilNanos));
                 });
-    }
-
-    /// Completes at this time or at the end of the load, whichever is first.
-    private CompletableFuture<Void> waitUntil(long nanos) {
-        CompletableFuture<Void> due = new CompletableFuture<>();
-        var timer = scheduler.after(nanos - scheduler.nanos(), () -> due.complete(null));
-        return due.runAfterEither(over, timer::cancel);
     }
 }

@@ -1,0 +1,99 @@
+package dev.ordeal.workloads.explore;
+
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.virtual.world.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps a minority away all the time, and exchanges it at events. Two quorums in a row then share a single node, which often crashes at
+/// that event: nobody else can make up for what it forgets. Nodes also lag in turn, and one failover is cut short by the next.
+record BareQuorums() implements Way {
+    private static final List<String> ABSENCES =
+            List.of("partition", "partition", "partition", "kill", "kill", "power", "pause");
+
+    /// At which event the minority is exchanged, and how.
+    ///
+    /// @param isSettled whether the quorum first gets the time for a failover
+    /// @param crash of the node at the event, which then stays; null: that node leaves
+    private record Exchange(String event, boolean isSettled, @Nullable Fault crash) {}
+
+    @Override
+    public int weight(Stretch stretch) {
+        return 12;
+    }
+
+    @Override
+    public List<Strike> strikes(Stretch stretch) {
+        Dice dice = stretch.dice();
+        List<Fault> possible = stretch.faultsOfOne(ABSENCES);
+        List<Strike> strikes = new ArrayList<>();
+        if (possible.isEmpty() || stretch.spec().nodes() < 3) {
+            return strikes;
+        }
+        List<Fault> absences = dice.percent(30) ? List.of(dice.oneOf(possible)) : possible;
+        List<Exchange> exchanges =
+                Stream.generate(() -> exchange(stretch)).limit(dice.logBetween(2, 8)).toList();
+        long election = stretch.electionNanos();
+        long at = stretch.fromNanos();
+        for (long legs = 3 * stretch.lengthNanos() / election / 2; legs > 0; legs--) {
+            Exchange exchange =
+                    strikes.isEmpty()
+                            ? new Exchange(Event.SEND + " *", false, null)
+                            : dice.oneOf(exchanges);
+            at += exchange.isSettled ? dice.logBetween(election, 2 * election) : Stretch.MILLI;
+            strikes.addAll(leg(stretch, at, exchange, dice.oneOf(absences)));
+        }
+        return strikes;
+    }
+
+    private static Exchange exchange(Stretch stretch) {
+        Dice dice = stretch.dice();
+        EventCatalog events = stretch.events();
+        boolean isSettled = dice.percent(45);
+        Optional<String> event =
+                dice.percent(15)
+                        ? events.any(dice)
+                        : isSettled ? events.ofOperations(dice) : events.ofFailover(dice);
+        List<Fault> crashes = stretch.faultsOfOne(EventRule.CRASHES);
+        return new Exchange(
+                event.orElse(Event.SEND + " *"),
+                isSettled,
+                !crashes.isEmpty() && dice.percent(isSettled ? 70 : 45)
+                        ? dice.oneOf(crashes)
+                        : null);
+    }
+
+    private static List<Strike> leg(
+            Stretch stretch, long atNanos, Exchange exchange, Fault absence) {
+        Dice dice = stretch.dice();
+        long roundTrip = stretch.roundTripNanos();
+        Trigger trigger =
+                new Trigger(
+                                exchange.event,
+                                dice.percent(exchange.isSettled ? 40 : 85) ? 1 : 2,
+                                dice.percent(EventCatalog.isOfDisk(exchange.event) ? 45 : 80))
+                        .ofRelay();
+        long delay =
+                exchange.crash != null
+                        ? dice.between(roundTrip, 3 * roundTrip)
+                        : dice.percent(40) ? 0 : dice.between(0, 4 * roundTrip);
+        List<Strike> strikes = new ArrayList<>();
+        if (exchange.crash != null) {
+            // It returns when the others have left, so that they mend nothing.
+            strikes.add(
+                    stretch.strike(atNanos, delay + Stretch.MILLI, exchange.crash)
+                            .triggeredBy(trigger));
+        }
+        long longest = dice.between(2 * stretch.electionNanos(), 3 * stretch.electionNanos());
+        for (int i = 0; i < (stretch.spec().nodes() - 1) / 2; i++) {
+            strikes.add(
+                    stretch.strike(atNanos, longest, absence).triggeredBy(trigger.delayed(delay)));
+        }
+        return strikes;
+    }
+}
