@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.cli.Main;
+import dev.ordeal.workloads.explore.ExploredStore;
 import dev.ordeal.workloads.swarm.SeedRange;
 import dev.ordeal.workloads.swarm.SeedResults;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -100,6 +103,24 @@ final class SparkIT {
         JsonNode rows = ShardFile.read(results.resolve("shards/check-1-of-1.json")).results();
         rows.forEach(row -> ((ObjectNode) row).remove("millis"));
         return rows;
+    }
+
+    @Test
+    void exploresLikeThreads() throws IOException {
+        Path system = ExploredStore.in(results, "settings: {SAVE: [rename]}");
+        List<String> journals = new ArrayList<>();
+        for (String master : List.of("", "--master local-cluster[2,1,1024]")) {
+            String command =
+                    "explore register --system %s --rate 20 --time 2s --seed 1 --tries 10 --results %s %s"
+                            .formatted(system, results, master);
+            assertThat(Main.commandLine().execute(command.split(" "))).isZero();
+            journals.add(
+                    Files.readString(
+                            Folders.list(results.resolve("searches"))
+                                    .getFirst()
+                                    .resolve("tries.jsonl")));
+        }
+        assertThat(journals.getLast()).hasLineCount(10).isEqualTo(journals.getFirst());
     }
 
     @Test
