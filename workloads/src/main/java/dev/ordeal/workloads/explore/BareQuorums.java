@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Keeps a minority away all the time, and exchanges it at events. Two quorums in a row then share a single node, which often crashes at
 /// that event: nobody else can make up for what it forgets. Nodes also lag in turn, and one failover is cut short by the next.
 record BareQuorums() implements Way {
+    private static final String ANY_SEND = Event.SEND + " *";
     private static final List<String> ABSENCES =
             List.of("partition", "partition", "partition", "kill", "kill", "power", "pause");
 
@@ -35,16 +36,14 @@ record BareQuorums() implements Way {
         if (possible.isEmpty() || stretch.spec().nodes() < 3) {
             return strikes;
         }
-        List<Fault> absences = dice.percent(30) ? List.of(dice.oneOf(possible)) : possible;
+        List<Fault> absences = dice.percent(20) ? List.of(dice.oneOf(possible)) : possible;
         List<Exchange> exchanges =
                 Stream.generate(() -> exchange(stretch)).limit(dice.logBetween(2, 8)).toList();
         long election = stretch.electionNanos();
         long at = stretch.fromNanos();
         for (long legs = 3 * stretch.lengthNanos() / election / 2; legs > 0; legs--) {
             Exchange exchange =
-                    strikes.isEmpty()
-                            ? new Exchange(Event.SEND + " *", false, null)
-                            : dice.oneOf(exchanges);
+                    strikes.isEmpty() ? new Exchange(ANY_SEND, false, null) : dice.oneOf(exchanges);
             at += exchange.isSettled ? dice.logBetween(election, 2 * election) : Stretch.MILLI;
             strikes.addAll(leg(stretch, at, exchange, dice.oneOf(absences)));
         }
@@ -55,17 +54,18 @@ record BareQuorums() implements Way {
         Dice dice = stretch.dice();
         EventCatalog events = stretch.events();
         boolean isSettled = dice.percent(45);
-        Optional<String> event =
+        Optional<String> drawn =
                 dice.percent(15)
                         ? events.any(dice)
                         : isSettled ? events.ofOperations(dice) : events.ofFailover(dice);
+        String event = drawn.orElse(ANY_SEND);
+        // A message may be a promise, and a write a half of one.
+        int crashPercent = EventCatalog.isLine(event) ? 25 : 70;
         List<Fault> crashes = stretch.faultsOfOne(EventRule.CRASHES);
         return new Exchange(
-                event.orElse(Event.SEND + " *"),
+                event,
                 isSettled,
-                !crashes.isEmpty() && dice.percent(isSettled ? 70 : 45)
-                        ? dice.oneOf(crashes)
-                        : null);
+                !crashes.isEmpty() && dice.percent(crashPercent) ? dice.oneOf(crashes) : null);
     }
 
     private static List<Strike> leg(
@@ -76,7 +76,7 @@ record BareQuorums() implements Way {
                 new Trigger(
                                 exchange.event,
                                 dice.percent(exchange.isSettled ? 40 : 85) ? 1 : 2,
-                                dice.percent(EventCatalog.isOfDisk(exchange.event) ? 45 : 80))
+                                dice.percent(EventCatalog.isOfDisk(exchange.event) ? 45 : 90))
                         .ofRelay();
         long delay =
                 exchange.crash != null

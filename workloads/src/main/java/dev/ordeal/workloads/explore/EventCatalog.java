@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The kinds of events that earlier tries have shown. A group is drawn first, so that hundreds of lines of a log do not crowd out five files.
@@ -49,6 +50,11 @@ final class EventCatalog {
         };
     }
 
+    /// A kind without its size.
+    private static String sort(String kind) {
+        return kind.split(" <", 2)[0];
+    }
+
     static String verb(String kind) {
         return kind.split(" ", 2)[0];
     }
@@ -79,7 +85,12 @@ final class EventCatalog {
     }
 
     Optional<String> ofFailover(Dice dice) {
-        return from(among(ofFailover, List.of(ofDisk, sends, sends, lines, lines)), dice);
+        Set<String> usual =
+                ofOperations.stream().map(EventCatalog::sort).collect(Collectors.toSet());
+        List<String> unusual = sends.stream().filter(kind -> !usual.contains(sort(kind))).toList();
+        return from(
+                among(ofFailover, List.of(ofDisk, sends, unusual, unusual, unusual, lines, lines)),
+                dice);
     }
 
     private static List<List<String>> among(List<String> kinds, List<List<String>> groups) {
@@ -106,7 +117,7 @@ final class EventCatalog {
                         dice.oneOf(known).stream()
                                 .collect(
                                         Collectors.groupingBy(
-                                                kind -> kind.split(" <", 2)[0],
+                                                EventCatalog::sort,
                                                 LinkedHashMap::new,
                                                 Collectors.toList()))
                                 .values());
