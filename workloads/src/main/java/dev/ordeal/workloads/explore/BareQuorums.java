@@ -76,15 +76,23 @@ record BareQuorums() implements Way {
                 new Trigger(
                                 exchange.event,
                                 dice.percent(exchange.isSettled ? 40 : 85) ? 1 : 2,
-                                dice.percent(EventCatalog.isOfDisk(exchange.event) ? 45 : 90))
+                                EventRule.isAfter(exchange.event, dice))
                         .ofRelay();
-        long delay =
-                exchange.crash != null
-                        ? dice.between(roundTrip, 3 * roundTrip)
-                        : dice.percent(40) ? 0 : dice.between(0, 4 * roundTrip);
         List<Strike> strikes = new ArrayList<>();
-        if (exchange.crash != null) {
+        long delay;
+        if (exchange.crash == null) {
+            delay = dice.percent(40) ? 0 : dice.between(0, 4 * roundTrip);
+        } else if (dice.percent(EventCatalog.isOfDisk(exchange.event) ? 55 : 15)) {
+            // The others first build on what it has recovered.
+            delay =
+                    3 * roundTrip
+                            + dice.between(
+                                    stretch.electionNanos() / 8, stretch.electionNanos() / 2);
+            strikes.add(
+                    stretch.strike(atNanos, Stretch.MILLI, exchange.crash).triggeredBy(trigger));
+        } else {
             // It returns when the others have left, so that they mend nothing.
+            delay = dice.between(roundTrip, 3 * roundTrip);
             strikes.add(
                     stretch.strike(atNanos, delay + Stretch.MILLI, exchange.crash)
                             .triggeredBy(trigger));

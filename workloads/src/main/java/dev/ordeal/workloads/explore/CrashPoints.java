@@ -12,7 +12,7 @@ import java.util.Optional;
 record CrashPoints() implements Way {
     @Override
     public int weight(Stretch stretch) {
-        return 4;
+        return 6;
     }
 
     @Override
@@ -20,12 +20,15 @@ record CrashPoints() implements Way {
         Dice dice = stretch.dice();
         List<Fault> crashes = stretch.faultsOfOne(EventRule.CRASHES);
         List<Strike> strikes = new ArrayList<>();
+        // An ordinary write can tear in many ways, so some tries have nothing else.
+        boolean isOrdinary = dice.percent(30);
+        EventCatalog events = stretch.events();
         for (long count = dice.logBetween(8, 32); count > 0 && !crashes.isEmpty(); count--) {
             Optional<String> event =
-                    stretch.events()
-                            .ofDisk(dice)
-                            .filter(kind -> dice.percent(75))
-                            .or(() -> stretch.events().any(dice));
+                    (isOrdinary
+                                    ? events.ofOperationsOnDisk(dice)
+                                    : events.ofDisk(dice).filter(kind -> dice.percent(75)))
+                            .or(() -> events.any(dice));
             // A rare event may come only once, so its strike must wait early.
             event.ifPresent(kind ->
                     strikes.add(
@@ -33,9 +36,9 @@ record CrashPoints() implements Way {
                                             stretch,
                                             kind,
                                             dice.oneOf(crashes),
-                                            dice.percent(50)
-                                                    ? EventRule.Side.BEFORE
-                                                    : EventRule.Side.AFTER,
+                                            EventRule.isAfter(kind, dice)
+                                                    ? EventRule.Side.AFTER
+                                                    : EventRule.Side.BEFORE,
                                             true,
                                             false)
                                     .strike(Math.min(stretch.anyTime(), stretch.anyTime()), 1)));

@@ -103,6 +103,10 @@ final class EventCatalog {
         return from(among(ofOperations, List.of(ofDisk, sends)), dice);
     }
 
+    Optional<String> ofOperationsOnDisk(Dice dice) {
+        return from(among(ofOperations, List.of(ofDisk)), dice);
+    }
+
     Optional<String> ofStart(Dice dice) {
         return from(List.of(ofStart), dice);
     }

@@ -92,6 +92,11 @@ record EventRule(
                 && (fault != CallFault.HOLD || Event.isMessage(event));
     }
 
+    /// Draws the side of a crash. Most can go wrong when a message is out, or a write is not yet durable.
+    static boolean isAfter(String event, Dice dice) {
+        return dice.percent(event.startsWith("fsync ") ? 20 : 80);
+    }
+
     static boolean hitsOne(Fault fault) {
         return fault.variant().split(":", 2)[0].equals("one");
     }
