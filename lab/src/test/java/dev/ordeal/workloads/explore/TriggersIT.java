@@ -96,6 +96,23 @@ final class TriggersIT {
     }
 
     @Test
+    void aTriggerCountsCallsOnTheDiskFromItsEvent() throws IOException {
+        Strike pause = at("create new", false, "pause one", 300);
+        Attempt run =
+                run(
+                        plan(
+                                "rename",
+                                pause.triggeredBy(
+                                        new Trigger("create new", 1, false).atDiskCall(3))));
+        long struckNanos = struck(run).getFirst().timeNanos();
+        assertThat(run.events())
+                .filteredOn(event ->
+                        event.nanos() <= struckNanos + MILLI && Event.isOfDisk(event.kind()))
+                .extracting(Event::kind)
+                .endsWith("create new", "write new", "fsync new", "rename values");
+    }
+
+    @Test
     void aHeldMessageOrAStarvedThreadDelaysOneOperationAndAPauseSeveral() throws IOException {
         assertThat(slowOperations(run(plan("rename")))).isZero();
         assertThat(

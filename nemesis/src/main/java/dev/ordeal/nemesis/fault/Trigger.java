@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// @param event its kind, such as `fsync wal`, `rename snapshot` or `log leads in term`; `answer *` is every answer
 /// @param node whose events count; null: those of all
 /// @param nth counted from 1, from the time of the strike on
+/// @param diskCalls the node is held so many of its calls on the disk later; 0: at the event
 /// @param after whether the call is carried out first
 /// @param delayNanos the strike comes this much later, and the node is not held
 /// @param inStart whether the count begins with the first start of the nodes instead
@@ -18,6 +19,7 @@ public record Trigger(
         String event,
         @Nullable NodeId node,
         int nth,
+        int diskCalls,
         boolean after,
         long delayNanos,
         boolean inStart,
@@ -35,19 +37,23 @@ public record Trigger(
 
     /// A trigger for the events of any node under load, which holds that node.
     public Trigger(String event, int nth, boolean after) {
-        this(event, null, nth, after, 0, false, false);
+        this(event, null, nth, 0, after, 0, false, false);
     }
 
     public Trigger delayed(long nanos) {
-        return new Trigger(event, node, nth, after, nanos, inStart, inRelay);
+        return new Trigger(event, node, nth, diskCalls, after, nanos, inStart, inRelay);
+    }
+
+    public Trigger atDiskCall(int later) {
+        return new Trigger(event, node, nth, later, after, delayNanos, inStart, inRelay);
     }
 
     public Trigger ofStart() {
-        return new Trigger(event, node, nth, after, delayNanos, true, false);
+        return new Trigger(event, node, nth, diskCalls, after, delayNanos, true, false);
     }
 
     public Trigger ofRelay() {
-        return new Trigger(event, node, nth, after, delayNanos, false, true);
+        return new Trigger(event, node, nth, diskCalls, after, delayNanos, false, true);
     }
 
     /// The event alone. Strikes that wait for the same one from the same time come together.
@@ -57,7 +63,8 @@ public record Trigger(
 
     /// `after "fsync wal"`
     public String text() {
-        return (delayNanos > 0 ? "soon " : "")
-                + "%s \"%s\"".formatted(after || delayNanos > 0 ? "after" : "before", event);
+        String side = delayNanos > 0 ? "soon after" : after ? "after" : "before";
+        String later = diskCalls > 0 ? " disk call " + diskCalls + " since" : "";
+        return "%s%s \"%s\"".formatted(side, later, event);
     }
 }

@@ -59,6 +59,7 @@ final class LinuxSupervisor implements Supervisor {
                                 event.nanos() >= fromNanos
                                         && (only == null || only.name().equals(event.machine())),
                         trigger.nth(),
+                        trigger.diskCalls(),
                         trigger.after(),
                         call ->
                                 world.after(

@@ -2,6 +2,7 @@ package dev.ordeal.virtual.world;
 
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Stops a program in the system call of an [Event].
 public final class Breakpoint {
@@ -10,32 +11,50 @@ public final class Breakpoint {
     private final Predicate<Event> counts;
     private final Consumer<StoppedCall> onHit;
     private int left;
+    private int diskCallsLeft;
+
+    /// The machine whose calls on the disk are counted; null: the event has not come.
+    private @Nullable String followed;
 
     /// @param kind with `*` as its last word, all kinds that begin so
     /// @param counts chooses among the events of this kind
     /// @param nth at which of those it stops, from 1
+    /// @param diskCalls it stops so many events of that machine's disk later; 0: at the event
     /// @param isAfter whether the call is carried out first
     /// @param onHit is called in the step of the stopped thread, and must see to it that the call is released
     public Breakpoint(
             String kind,
             Predicate<Event> counts,
             int nth,
+            int diskCalls,
             boolean isAfter,
             Consumer<StoppedCall> onHit) {
         this.kind = kind;
         this.counts = counts;
         this.left = nth;
+        this.diskCallsLeft = diskCalls;
         this.isAfter = isAfter;
         this.onHit = onHit;
     }
 
     /// Counts the event, and tells whether it is time to stop.
     boolean count(Event event) {
-        return (kind.endsWith(" *")
-                        ? event.kind().regionMatches(0, kind, 0, kind.length() - 1)
-                        : event.kind().equals(kind))
-                && counts.test(event)
-                && --left <= 0;
+        if (followed != null) {
+            return followed.equals(event.machine())
+                    && Event.isOfDisk(event.kind())
+                    && --diskCallsLeft <= 0;
+        }
+        if (!matches(event.kind()) || !counts.test(event) || --left > 0) {
+            return false;
+        }
+        followed = diskCallsLeft > 0 ? event.machine() : null;
+        return followed == null;
+    }
+
+    private boolean matches(String other) {
+        return kind.endsWith(" *")
+                ? other.regionMatches(0, kind, 0, kind.length() - 1)
+                : other.equals(kind);
     }
 
     void hit(StoppedCall call) {

@@ -11,6 +11,10 @@ public record Event(long nanos, String machine, String kind, String line) {
     public static final String ANSWER = "answer";
     public static final String LOG = "log";
 
+    public static boolean isOfDisk(String kind) {
+        return !isMessage(kind) && !kind.startsWith(LOG + " ");
+    }
+
     public static boolean isMessage(String kind) {
         return kind.startsWith(SEND + " ") || kind.startsWith(ANSWER + " ");
     }

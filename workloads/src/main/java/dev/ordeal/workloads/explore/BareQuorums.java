@@ -82,7 +82,7 @@ record BareQuorums() implements Way {
         long delay;
         if (exchange.crash == null) {
             delay = dice.percent(40) ? 0 : dice.between(0, 4 * roundTrip);
-        } else if (dice.percent(EventCatalog.isOfDisk(exchange.event) ? 55 : 15)) {
+        } else if (dice.percent(Event.isOfDisk(exchange.event) ? 55 : 15)) {
             // The others first build on what it has recovered.
             delay =
                     3 * roundTrip

@@ -56,7 +56,7 @@ final class Behaviours {
         seen.addEvents(attempt.events());
         seen.addTwins(attempt.events());
         seen.addPairs(attempt.events(), EventCatalog::isLine);
-        seen.addPairs(attempt.events(), EventCatalog::isOfDisk);
+        seen.addPairs(attempt.events(), Event::isOfDisk);
         history.nemesis(NemesisEvent.FaultProbed.class)
                 .filter(NemesisEvent.FaultProbed::effective)
                 .forEach(probe -> seen.add(FAULT + faultName(probe.fault().fault()), NO_TIME));

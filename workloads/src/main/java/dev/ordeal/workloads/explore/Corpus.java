@@ -47,6 +47,17 @@ final class Corpus {
                 .min(Comparator.comparingInt(this::tries));
     }
 
+    /// A kind of event that no survey had.
+    Optional<String> rareEvent(Predicate<String> wanted, Dice dice) {
+        return rarest(
+                        2,
+                        name ->
+                                name.startsWith(Behaviours.EVENT)
+                                        && Behaviours.lastEvent(name).filter(wanted).isPresent(),
+                        dice)
+                .flatMap(entry -> Behaviours.lastEvent(entry.behaviour));
+    }
+
     private int tries(Entry entry) {
         return triesByBehaviour.getOrDefault(entry.number, 0);
     }

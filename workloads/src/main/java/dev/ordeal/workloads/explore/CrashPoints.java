@@ -3,6 +3,7 @@ package dev.ordeal.workloads.explore;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.virtual.world.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,28 @@ record CrashPoints() implements Way {
                                             true,
                                             false)
                                     .strike(Math.min(stretch.anyTime(), stretch.anyTime()), 1)));
+        }
+        return strikes;
+    }
+
+    /// The same in the work that follows rare events, such as the receipt of a snapshot. Its calls are of usual kinds, so that no other
+    /// trigger tells them apart. A strike whose event does not come costs nothing.
+    static List<Strike> inRareWork(Stretch stretch, Corpus corpus) {
+        Dice dice = stretch.dice();
+        List<Fault> crashes = stretch.faultsOfOne(EventRule.CRASHES);
+        List<Strike> strikes = new ArrayList<>();
+        for (long count = dice.between(4, 12); count > 0 && !crashes.isEmpty(); count--) {
+            corpus.rareEvent(dice.percent(50) ? Event::isOfDisk : EventCatalog::isLine, dice)
+                    .map(event ->
+                            new Trigger(event, 1, dice.percent(50))
+                                    .atDiskCall((int) dice.logBetween(1, 8)))
+                    .ifPresent(trigger ->
+                            strikes.add(
+                                    stretch.strike(
+                                                    stretch.part().fromNanos(),
+                                                    Stretch.MILLI,
+                                                    dice.oneOf(crashes))
+                                            .triggeredBy(trigger)));
         }
         return strikes;
     }

@@ -36,7 +36,7 @@ final class EventCatalog {
     }
 
     void addOfStart(String kind) {
-        if (isOfDisk(kind)) {
+        if (Event.isOfDisk(kind)) {
             ofStart.add(kind);
         }
     }
@@ -57,10 +57,6 @@ final class EventCatalog {
 
     static String verb(String kind) {
         return kind.split(" ", 2)[0];
-    }
-
-    static boolean isOfDisk(String kind) {
-        return !Event.isMessage(kind) && !isLine(kind);
     }
 
     static boolean isLine(String kind) {

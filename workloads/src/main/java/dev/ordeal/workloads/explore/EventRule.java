@@ -67,7 +67,7 @@ record EventRule(
             return Optional.of(new EventRule(stretch, event, fault, Side.BEFORE, false, false));
         }
         List<Side> sides =
-                EventCatalog.isOfDisk(event)
+                Event.isOfDisk(event)
                         ? List.of(Side.BEFORE, Side.BEFORE, Side.AFTER, Side.AFTER, Side.SOON_AFTER)
                         : List.of(
                                 Side.BEFORE,

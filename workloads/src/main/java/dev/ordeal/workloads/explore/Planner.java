@@ -37,6 +37,7 @@ final class Planner {
 
     private static final int NEW_TAILS_PERCENT = 20;
     private static final int BURSTS_PERCENT = 90;
+    private static final int RARE_WORK_PERCENT = 30;
     private static final int FIRST_START_PERCENT = 12;
 
     final EventCatalog events = new EventCatalog();
@@ -173,6 +174,9 @@ final class Planner {
         List<Strike> strikes = Way.drawSome(stretch);
         if (crashesFirstStart && dice.percent(FIRST_START_PERCENT)) {
             strikes.addAll(CrashPoints.inFirstStart(stretch));
+        }
+        if (dice.percent(RARE_WORK_PERCENT)) {
+            strikes.addAll(CrashPoints.inRareWork(stretch, corpus));
         }
         if (dice.percent(BURSTS_PERCENT)) {
             load =
