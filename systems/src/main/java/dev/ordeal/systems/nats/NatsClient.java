@@ -58,15 +58,12 @@ final class NatsClient extends NodeSocket implements Client {
         while (true) {
             String[] words = line().split(" ", -1);
             switch (words[0]) {
-                case "MSG" -> {
-                    return new Reply("", text(words));
-                }
-                case "HMSG" -> {
-                    String all = text(words);
-                    Matcher status = STATUS.matcher(all);
-                    return new Reply(
-                            status.lookingAt() ? status.group(1) : "",
-                            all.substring(Integer.parseInt(words[words.length - 2])));
+                case "MSG", "HMSG" -> {
+                    Reply next = reply(words);
+                    // An earlier request may get a second answer, from a deposed leader.
+                    if (words[1].equals(reply)) {
+                        return next;
+                    }
                 }
                 case "PING" -> send("PONG");
                 case "-ERR" -> throw new IOException(String.join(" ", words));
@@ -77,8 +74,15 @@ final class NatsClient extends NodeSocket implements Client {
         }
     }
 
-    private String text(String... words) throws IOException {
-        return text(Integer.parseInt(words[words.length - 1]));
+    private Reply reply(String... words) throws IOException {
+        String all = text(Integer.parseInt(words[words.length - 1]));
+        if (words[0].equals("MSG")) {
+            return new Reply("", all);
+        }
+        Matcher status = STATUS.matcher(all);
+        return new Reply(
+                status.lookingAt() ? status.group(1) : "",
+                all.substring(Integer.parseInt(words[words.length - 2])));
     }
 
     /// Creates the stream, which keeps the last message of each subject.
