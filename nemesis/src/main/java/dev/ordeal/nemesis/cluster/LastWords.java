@@ -13,6 +13,7 @@ final class LastWords {
             Pattern.compile(
                     "\\b(ERROR|SEVERE|CRITICAL)\\b|\\blevel\"?[=:] ?\"?(error|fatal|panic)\\b"
                             + "|\\[(?i:err|error|crit|critical|emerg|fatal|ftl)]|^[EF]\\d{4} |\"s\":\"[EF]\""
+                            + "|\\.\\d{3} # (Bad|Can't|Error|Failed|Fatal|Unable|Unrecoverable) "
                             + "|^[Ee]rror\\b|^Traceback \\(");
 
     private static final Pattern EXCEPTION =

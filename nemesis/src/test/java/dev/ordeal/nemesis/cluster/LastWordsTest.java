@@ -86,7 +86,12 @@ final class LastWordsTest {
 
     @Test
     void otherLibrariesMarkErrorsInOtherWays() {
-        assertThat(List.of("12:00 [error] torn", "[7] [FTL] torn", "F0102 12:00 torn"))
+        assertThat(
+                        List.of(
+                                "12:00 [error] torn",
+                                "[7] [FTL] torn",
+                                "F0102 12:00 torn",
+                                "7:M 12:00:00.493 # Bad file"))
                 .allMatch(error -> reason(error + "\nserver stopped\n").equals(error));
     }
 
