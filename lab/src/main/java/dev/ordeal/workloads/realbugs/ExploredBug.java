@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A real bug that `ordeal explore` is to find without being told where.
 ///
 /// @param thread the URL of its report
-/// @param symptom a regular expression for the [cause][dev.ordeal.workloads.explore.Discovery#cause] of its violation, because a version can have several bugs
+/// @param symptom a regular expression for the number of nodes and the [cause][dev.ordeal.workloads.explore.Discovery#cause] of its violation, because a version can have several bugs
 /// @param control a version without it; null: none is known
 public record ExploredBug(
         String id,
@@ -34,7 +34,7 @@ public record ExploredBug(
                             "a deposed leader answers a stale read",
                             ETCD + "20418",
                             "register",
-                            "stale read",
+                            "nodes, .*stale read",
                             etcd("3.4.23"),
                             etcd("3.4.16")),
                     new ExploredBug(
@@ -42,7 +42,7 @@ public record ExploredBug(
                             "a single node answers before its fsync",
                             ETCD + "14370",
                             "register",
-                            "linearizable",
+                            "1 node, linearizable",
                             etcd("3.4.16"),
                             etcd("3.4.23")),
                     new ExploredBug(
@@ -66,7 +66,7 @@ public record ExploredBug(
                             "a server that was behind lacks acknowledged writes",
                             ZOOKEEPER + "4925",
                             "set",
-                            "^set",
+                            "nodes, set",
                             zooKeeper("3.9.3"),
                             zooKeeper("3.9.4")),
                     new ExploredBug(
@@ -74,7 +74,7 @@ public record ExploredBug(
                             "a follower takes a new epoch before its entries",
                             ZOOKEEPER + "4785",
                             "set",
-                            "^set",
+                            "nodes, set",
                             zooKeeper("3.9.1"),
                             zooKeeper("3.9.4")),
                     new ExploredBug(

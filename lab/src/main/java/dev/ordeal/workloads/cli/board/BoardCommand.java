@@ -186,6 +186,8 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
     private final class Searches implements BugSearch {
         private final Path file = page == null ? results.resolve("real-bugs.md") : page;
         private final Path json = Path.of(file.toString().replaceFirst("(\\.md)?$", ".json"));
+        private final ExploredHunt untold =
+                new ExploredHunt(command.root().userObject().getClass(), results, programs);
         private Board board;
 
         Searches() throws IOException {
@@ -240,15 +242,7 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
         ExploredResult explore(ExploredBug bug) throws IOException {
             ExploredResult result;
             try {
-                result =
-                        new ExploredHunt(
-                                        command.root().userObject().getClass(),
-                                        hunts,
-                                        budget,
-                                        quiet,
-                                        results,
-                                        programs)
-                                .run(bug, seed);
+                result = untold.run(bug, seed, hunts, budget, quiet);
             } catch (IOException e) {
                 save(bug.id(), "not run: " + e.getMessage(), board);
                 return new ExploredResult(bug.id(), List.of(), null);
