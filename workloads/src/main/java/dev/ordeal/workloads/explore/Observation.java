@@ -36,6 +36,9 @@ record Observation(
     /// The cause of a try whose faults let too few operations through. That is no doubt about the system.
     static final String TOO_HARSH = "too few operations succeeded";
 
+    /// Nor is it one that its own timeouts are shorter than the drawn latencies.
+    static final String TOO_SLOW = "it answered nothing with the drawn latencies and settings";
+
     /// The beginning of the cause of a try that may hide a violation: a node did not serve again, or the judge gave up.
     static final String OPEN = "undecided: ";
 

@@ -1,9 +1,14 @@
 package dev.ordeal.workloads.explore;
 
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.campaign.Campaign;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.Runner;
 import dev.ordeal.workloads.session.Attempt;
+import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.NodeOptions;
 import java.io.Serializable;
@@ -34,12 +39,32 @@ public record Tries(NodeOptions nodes, List<String> ignored) implements Serializ
         return new Local(this, scenario, isDropped);
     }
 
-    private Observation observe(Supplier<Scenario> scenario) {
+    private Observation observe(Supplier<Scenario> plan) {
         try {
-            return Observation.of(attempt(scenario.get()));
+            return observe(plan.get());
         } catch (RuntimeException e) {
             return Observation.failed(Failure.inOneLine(e));
         }
+    }
+
+    private Observation observe(Scenario scenario) {
+        try {
+            return Observation.of(attempt(scenario));
+        } catch (ClusterException e) {
+            Observation failed = Observation.failed(Failure.inOneLine(e));
+            return Runner.isUnanswered(failed.sentence()) && mayBeTooSlow(scenario)
+                    ? failed.as(ExitCode.UNDECIDED, Observation.TOO_SLOW)
+                    : failed;
+        }
+    }
+
+    /// Whether its machines are drawn, and no fault can have kept it from starting.
+    private static boolean mayBeTooSlow(Scenario scenario) {
+        return scenario.timing() != null
+                && !scenario.timing().equals(Timing.CALM)
+                && scenario.plan().strikes().stream()
+                        .map(Strike::trigger)
+                        .noneMatch(trigger -> trigger != null && trigger.inStart());
     }
 
     private record Local(Tries tries, Scenario scenario, BooleanSupplier isDropped)

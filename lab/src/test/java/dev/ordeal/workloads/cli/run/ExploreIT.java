@@ -84,6 +84,21 @@ final class ExploreIT {
     }
 
     @Test
+    void aSystemThatNeedsQuickDisksStillGetsAVerdict() throws IOException {
+        ExploredStore.in(directory, CORRECT);
+        Path client = directory.resolve("client.py");
+        Files.writeString(
+                client,
+                Files.readString(client)
+                        .replace(
+                                "connection.connect(",
+                                "connection.settimeout(0.02); connection.connect("));
+        explore(0, "--tries 14 --time 2s --faults pause --start-timeout 2s");
+        assertThat(out.toString())
+                .contains("it answered nothing with the drawn latencies", " 0 failed");
+    }
+
+    @Test
     void shardsAreMerged() throws IOException {
         ExploredStore.in(directory, CORRECT);
         explore(0, "--tries 8 --shard 1/2");
