@@ -31,6 +31,8 @@ public record Swizzle(Target target) implements OwnFault {
         RandomGenerator random = choice.random();
         // All begin in the first part of the strike, and end in the last part. In percent:
         int beginning = List.of(0, 0, 0, 0, 0, 0, 2, 40).get(random.nextInt(8));
+        // Often it is only deaf at first, so that the answers to what it says pile up.
+        int deafness = beginning == 0 && random.nextInt(3) > 0 ? random.nextInt(10, 30) : 0;
         int ending = List.of(12, 20, 20, 25, 30, 55).get(random.nextInt(6));
         boolean cutsAll = random.nextInt(5) > 0;
         List<Link> links = new ArrayList<>(choice.around(centre));
@@ -54,7 +56,11 @@ public record Swizzle(Target target) implements OwnFault {
         List<Course.Step> steps = new ArrayList<>();
         for (int i = 0; i < lifted.size(); i++) {
             int end = 100 - ending + ending * (i + 1) / lifted.size();
-            steps.add(new Course.Step(random.nextInt(beginning + 1), end, lifted.get(i)));
+            boolean isInbound =
+                    lifted.get(i) instanceof Injection.Cut cut
+                            && centre.contains(cut.links().first().to());
+            int from = (isInbound ? 0 : deafness) + random.nextInt(beginning + 1);
+            steps.add(new Course.Step(from, end, lifted.get(i)));
         }
         steps.sort(Comparator.comparingInt(Course.Step::from));
         return Optional.of(new Course(steps));

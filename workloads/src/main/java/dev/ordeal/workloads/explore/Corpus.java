@@ -50,7 +50,7 @@ final class Corpus {
     /// A kind of event that no survey had.
     Optional<String> rareEvent(Predicate<String> wanted, Dice dice) {
         return rarest(
-                        2,
+                        3,
                         name ->
                                 name.startsWith(Behaviours.EVENT)
                                         && Behaviours.lastEvent(name).filter(wanted).isPresent(),

@@ -29,7 +29,7 @@ record LinkByLink() implements Way {
             Fault fault = dice.oneOf(!ofLeader.isEmpty() && dice.percent(90) ? ofLeader : swizzles);
             long duration =
                     dice.percent(90)
-                            ? dice.logBetween(5 * election / 2, 9 * election / 2)
+                            ? dice.logBetween(5 * election / 2, 4 * election)
                             : stretch.anyDuration();
             strikes.add(stretch.strike(at, duration, fault));
             at = strikes.getLast().endNanos() + dice.logBetween(election / 3, election);

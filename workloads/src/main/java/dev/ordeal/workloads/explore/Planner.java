@@ -168,7 +168,7 @@ final class Planner {
         long unit =
                 dice.logBetween(
                         electionNanos,
-                        Math.clamp(SECOND, 3 * electionNanos / 2, 3 * electionNanos));
+                        Math.clamp(SECOND, 4 * electionNanos / 3, 3 * electionNanos));
         Candidate load = swarm.drawn(dice.oneOf(counts), unit, dice);
         Stretch stretch = stretch(load, 0, load.endNanos(), unit, dice);
         List<Strike> strikes = Way.drawSome(stretch);
