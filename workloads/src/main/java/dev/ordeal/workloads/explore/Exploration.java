@@ -45,6 +45,7 @@ public final class Exploration {
     private final Listener listener;
     private final Search search;
     private final Tally tally = new Tally();
+    private final double earlierCpuSeconds = ProcessorTime.ofEndedChildren();
     private long lastNewNanos = System.nanoTime();
     private volatile boolean isOver;
     private volatile boolean isInterrupted;
@@ -159,7 +160,7 @@ public final class Exploration {
     /// @return whether the search goes on
     private boolean investigate(Observation seen, Duration shrinking) throws InterruptedException {
         int index = search.tries();
-        long cpuSeconds = Math.round(ProcessorTime.used().seconds());
+        long cpuSeconds = Math.round(ProcessorTime.used().seconds() - earlierCpuSeconds);
         listener.note(
                 "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
                         .formatted(index, cpuSeconds, seen.sentence()));

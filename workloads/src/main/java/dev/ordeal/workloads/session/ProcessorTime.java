@@ -25,6 +25,11 @@ public record ProcessorTime(double seconds, double programSeconds) {
                 self.children().mapToDouble(child -> seconds(child, 2)).sum());
     }
 
+    /// The part of it in children that have ended. A process inherits that from its launcher, which may have built Ordeal.
+    public static double ofEndedChildren() {
+        return seconds(ProcessHandle.current(), 2);
+    }
+
     public ProcessorTime since(ProcessorTime earlier) {
         return new ProcessorTime(
                 seconds - earlier.seconds, programSeconds - earlier.programSeconds);
