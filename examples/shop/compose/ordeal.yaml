@@ -10,3 +10,4 @@ operations:
     http: GET /products/{key}/payments
     at: end
 checks: {sales: [node, ../check.js]}
+tolerates: {"power:redis": false}    # Redis does not start with a torn write in its AOF

@@ -138,7 +138,7 @@ final class Description {
                         .map(section -> DescribedImage.read(section, here))
                         .orElse(null);
         inherit = inherit();
-        promises = Promises.read(all, services);
+        promises = Promises.read(all, this::mayBeService);
         all.nothingElse();
     }
 
@@ -156,6 +156,12 @@ final class Description {
                             + "\"");
         }
         return typed.equals("all") ? null : List.of();
+    }
+
+    /// Only the reading [for virtual time][#fromImages] knows all services of a compose file.
+    private boolean mayBeService(String word) {
+        return attached instanceof ComposedNodes
+                || services.stream().anyMatch(service -> service.name().equals(word));
     }
 
     private List<String> clientServices() {

@@ -9,14 +9,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The keys `tolerates` and `invariants`: which faults a system bears, and what its logs never show.
 record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
-    static Promises read(Section file, List<ServiceDescription> services) {
+    static Promises read(Section file, Predicate<String> isService) {
         Map<String, Boolean> tolerates =
-                file.map("tolerates", (map, fault) -> tolerance(map, fault, services));
+                file.map("tolerates", (map, fault) -> tolerance(map, fault, isService));
         return new Promises(
                 tolerates,
                 file.map("invariants", Promises::invariant).values().stream()
@@ -24,16 +25,17 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
                         .toList());
     }
 
-    private static boolean tolerance(Section map, String name, List<ServiceDescription> services) {
+    private static boolean tolerance(Section map, String name, Predicate<String> isService) {
         Set<String> kinds = new LinkedHashSet<>(List.of(Explorable.FIRST_START));
         Set<String> narrower = new LinkedHashSet<>();
         Stream.concat(Faults.all().stream(), Faults.ofSearch().stream())
                 .forEach(fault -> {
                     kinds.add(fault.kind());
                     narrower.add(fault.kind() + ":" + fault.variant());
-                    services.forEach(service -> narrower.add(fault.kind() + ":" + service.name()));
                 });
-        if (!kinds.contains(name) && !narrower.contains(name)) {
+        String[] parts = name.split(":", 2);
+        if (!kinds.contains(parts[0])
+                || (parts.length > 1 && !narrower.contains(name) && !isService.test(parts[1]))) {
             map.problem(
                     name,
                     "tolerates: there is no fault \"%s\"; choose from %s, or add a variant or a service, as in \"disk:full\""
