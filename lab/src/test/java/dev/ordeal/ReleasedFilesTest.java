@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /// Opens what earlier releases stored. The files were written by the builds of the commits that are the names of their folders; they
 /// never change. docs/reference/compatibility.md lists the versions of the formats.
+@Tag("landing")
 final class ReleasedFilesTest {
     private static final Path FILES = Path.of("src", "test", "resources", "released");
 

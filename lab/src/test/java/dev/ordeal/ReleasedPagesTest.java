@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 /// the classes, and their sources are beside it.
 @ParameterizedClass
 @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45"})
+@Tag("landing")
 final class ReleasedPagesTest {
     private final URLClassLoader pages;
 

@@ -9,9 +9,11 @@ import dev.ordeal.checker.history.History;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the page of a history that is as long as those of the benchmarks.
+@Tag("landing")
 final class LongHistoryPageTest {
     @Test
     void aMillionOperationsMakeAPageBelowFiveMegabytesThatHoldsTheStatesAroundTheViolation()

@@ -23,9 +23,11 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Changes histories in ways that must not change the verdict, or can change it in one direction only.
+@Tag("landing")
 class MetamorphicTest {
     private static final Model<Object> REGISTER = new Register("register");
     private static final int HISTORIES = 3000;
