@@ -44,7 +44,9 @@ public final class EventLoop implements Drive {
     public <T> T runUntil(CompletableFuture<T> future) {
         CompletableFuture<T> stopped = future.whenComplete((result, failure) -> stop());
         run();
-        if (!stopped.isDone()) {
+        // Another thread may have stopped the loop, and not yet have completed the dependent
+        // future.
+        if (!future.isDone()) {
             throw new CancellationException("stopped");
         }
         return Drive.result(stopped);

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -86,5 +88,17 @@ final class EventLoopTest {
         loop.after(LATER, loop::stop);
         loop.run();
         assertThat(ran).containsExactly("left");
+    }
+
+    @Test
+    void anotherThreadMayCompleteWhatItWaitsFor() {
+        EventLoop waiting = new EventLoop();
+        try (ExecutorService other = Executors.newSingleThreadExecutor()) {
+            for (int round = 0; round < 1_000; round++) {
+                CompletableFuture<String> result = new CompletableFuture<>();
+                waiting.after(0, () -> other.execute(() -> result.complete("done")));
+                assertThat(waiting.runUntil(result)).isEqualTo("done");
+            }
+        }
     }
 }
