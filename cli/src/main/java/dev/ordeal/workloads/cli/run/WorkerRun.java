@@ -77,7 +77,9 @@ record WorkerRun(Class<?> ordeal, String folder, List<String> arguments)
         // If this machine is no longer needed, the run ends within 10 s, and so do its nodes.
         Runtime.getRuntime().addShutdownHook(new Thread(run::destroy));
         try {
-            List<String> lines = run.inputReader().lines().toList();
+            // Without the launcher's options, a library may log to the standard output.
+            List<String> lines =
+                    run.inputReader().lines().filter(line -> line.startsWith("{")).toList();
             if (lines.isEmpty()) {
                 throw new IOException(String.join(" ", Files.readAllLines(messages)));
             }
