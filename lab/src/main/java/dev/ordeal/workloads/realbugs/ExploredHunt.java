@@ -34,7 +34,7 @@ public final class ExploredHunt {
     ///
     /// @param hunts the number of seeds for the faulty version
     /// @param budget for each of them
-    /// @param quiet the least time for the control, which gets twice that of the median find; 0: it is not run
+    /// @param quiet the least time for the control, which gets twice that of the slowest find; 0: it is not run
     /// @throws IOException if this machine lacks a version, or a search fails
     public ExploredResult run(
             ExploredBug bug, long firstSeed, int hunts, Duration budget, Duration quiet)
@@ -43,14 +43,13 @@ public final class ExploredHunt {
         for (long seed = firstSeed; seed < firstSeed + hunts; seed++) {
             faulty.add(hunt(bug, bug.faulty(), seed, budget));
         }
-        long[] finds =
-                faulty.stream().filter(Hunt::found).mapToLong(Hunt::cpuSeconds).sorted().toArray();
-        long median = finds.length == 0 ? 0 : finds[finds.length / 2];
+        long slowest =
+                faulty.stream().filter(Hunt::found).mapToLong(Hunt::cpuSeconds).max().orElse(0);
         Duration twice =
                 Duration.ofSeconds(
                         Math.max(
                                 quiet.toSeconds(),
-                                2 * median / Runtime.getRuntime().availableProcessors()));
+                                2 * slowest / Runtime.getRuntime().availableProcessors()));
         return new ExploredResult(
                 bug.id(),
                 faulty,
