@@ -34,8 +34,12 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
                     narrower.add(fault.kind() + ":" + fault.variant());
                 });
         String[] parts = name.split(":", 2);
-        if (!kinds.contains(parts[0])
-                || (parts.length > 1 && !narrower.contains(name) && !isService.test(parts[1]))) {
+        boolean isAtService =
+                parts.length > 1
+                        && kinds.contains(parts[0])
+                        && !parts[0].equals(Explorable.FIRST_START)
+                        && isService.test(parts[1]);
+        if (!kinds.contains(name) && !narrower.contains(name) && !isAtService) {
             map.problem(
                     name,
                     "tolerates: there is no fault \"%s\"; choose from %s, or add a variant or a service, as in \"disk:full\""
