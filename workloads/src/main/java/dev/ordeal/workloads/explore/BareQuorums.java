@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// that event: nobody else can make up for what it forgets. Nodes also lag in turn, and one failover is cut short by the next.
 record BareQuorums() implements Way {
     private static final String ANY_SEND = Event.SEND + " *";
+    private static final int CASCADES_PERCENT = 25;
+
+    /// A cascade takes the first that is possible: a partitioned node still accepts requests.
     private static final List<String> ABSENCES =
             List.of("partition", "partition", "partition", "kill", "kill", "power", "pause");
 
@@ -36,9 +39,14 @@ record BareQuorums() implements Way {
         if (possible.isEmpty() || stretch.spec().nodes() < 3) {
             return strikes;
         }
-        List<Fault> absences = dice.percent(20) ? List.of(dice.oneOf(possible)) : possible;
+        boolean cascades = dice.percent(CASCADES_PERCENT);
+        List<Fault> absences = cascades ? List.of(possible.getFirst()) : someOf(possible, dice);
         List<Exchange> exchanges =
-                Stream.generate(() -> exchange(stretch)).limit(dice.logBetween(2, 8)).toList();
+                cascades
+                        ? cascade(stretch)
+                        : Stream.generate(() -> exchange(stretch))
+                                .limit(dice.logBetween(2, 8))
+                                .toList();
         long election = stretch.electionNanos();
         long at = stretch.fromNanos();
         for (long legs = 3 * stretch.lengthNanos() / election / 2; legs > 0; legs--) {
@@ -48,6 +56,19 @@ record BareQuorums() implements Way {
             strikes.addAll(leg(stretch, at, exchange, dice.oneOf(absences)));
         }
         return strikes;
+    }
+
+    private static List<Fault> someOf(List<Fault> faults, Dice dice) {
+        return dice.percent(20) ? List.of(dice.oneOf(faults)) : faults;
+    }
+
+    /// One failover after the other is cut short at the same event, so that each node is left with a past that the others do not share.
+    private static List<Exchange> cascade(Stretch stretch) {
+        return List.of(
+                new Exchange(
+                        stretch.events().lateInFailover(stretch.dice()).orElse(ANY_SEND),
+                        false,
+                        null));
     }
 
     private static Exchange exchange(Stretch stretch) {

@@ -89,6 +89,12 @@ final class EventCatalog {
                 dice);
     }
 
+    /// Mostly the last, with which the new leader begins its work.
+    Optional<String> lateInFailover(Dice dice) {
+        int fromEnd = dice.percent(50) ? 1 : (int) dice.logBetween(1, ofFailover.size());
+        return ofFailover.reversed().stream().skip(fromEnd - 1L).findFirst();
+    }
+
     private static List<List<String>> among(List<String> kinds, List<List<String>> groups) {
         return groups.stream()
                 .map(group -> group.stream().filter(kinds::contains).toList())
