@@ -57,6 +57,7 @@ public final class AnswerTable {
                     case "found" -> row == Row.DELETE;
                     case "count", "errno", "sqlstate" -> !row.shows();
                     case "number" -> row == Row.ID;
+                    case "printed" -> row == Row.READ || row == Row.SWAP || row == Row.ELEMENTS;
                     case "bytes" -> row == Row.READ || row == Row.SWAP;
                     case "value" -> row.shows() || row.isOwn();
                     default -> true;
@@ -90,7 +91,7 @@ public final class AnswerTable {
 
     public Meaning meaning(Request request, @Nullable Object answer) {
         Meaning meaning = new Wrapping(this, row, rules, request).open(answer);
-        if (row == Row.READ || row == Row.SWAP || row == Row.ID) {
+        if (row == Row.READ || row == Row.SWAP || row == Row.ID || row == Row.ELEMENTS) {
             meaning =
                     switch (meaning) {
                         case Bare(Object value) ->

@@ -35,11 +35,15 @@ public final class ReturnLine {
     /// Whether it is an event, whose `type` has said what came of the operation.
     private final boolean event;
 
+    /// Whether only its `ok` says that it failed, and that is to be ignored.
+    private final boolean isExcused;
+
     public ReturnLine(AnswerTable table, Request request, Fields fields, boolean event) {
         this.table = table;
         this.request = request;
         this.event = event;
         row = table.row;
+        isExcused = !event && "ignored".equals(table.rules.roles.get("ok")) && fields.isOnlyNotOk();
         line = fields.only((name, value) -> !isIgnored(fields, name, value));
     }
 
@@ -87,7 +91,13 @@ public final class ReturnLine {
 
     /// What an operation that failed has found; [Status#REFUSED] if its line does not say.
     public Meaning failure() {
+        if (isExcused) {
+            return Status.DONE;
+        }
         boolean vague = event ? line.unmet() : line.isOnlyNotOk();
+        if (vague && !event && !isExplained()) {
+            table.shapes.add(Shape.LINE_NOT_OK);
+        }
         if (vague && !isExplained() && row == Row.CAS) {
             line.only((name, value) -> Fields.status(name, value) == Status.REFUSED)
                     .all()

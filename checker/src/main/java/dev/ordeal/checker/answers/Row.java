@@ -31,6 +31,11 @@ public enum Row {
         };
     }
 
+    /// Whether it can find that its key is absent.
+    boolean looksUp() {
+        return this == READ || this == SWAP || this == EXISTS || this == DELETE;
+    }
+
     boolean isConditional() {
         return this == CAS || this == LOCK || this == ATTEMPT;
     }

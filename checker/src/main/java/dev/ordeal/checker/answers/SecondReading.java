@@ -80,6 +80,10 @@ public record SecondReading(String f, String rule, Weight weight) {
                     "=sqlstate",
                     some(Shape.SQLSTATE));
             usual(".ok=status", some(NOT_OK) && table.row != Row.WRITE);
+            add(
+                    Weight.STRONG,
+                    ".ok=found",
+                    table.row.looksUp() && some(Shape.LINE_NOT_OK) && !some(ABSENT, FALSE));
             if (table.row.isConditional()) {
                 boolean nulls =
                         some(NULL, MISSING)
@@ -96,6 +100,7 @@ public record SecondReading(String f, String rule, Weight weight) {
                     usual("=http", statuses);
                     // A client that has a word for nothing needs no zero value.
                     if (!some(ABSENT)) {
+
                         table.zeroValues.forEach(zero -> usual("=" + zero + ":absent", true));
                     }
                 }
@@ -103,7 +108,9 @@ public record SecondReading(String f, String rule, Weight weight) {
                     Weight weight =
                             some(TRUE, DONE, MISSING, NULL, ECHO) ? Weight.USUAL : Weight.STRONG;
                     add(weight, "=false:done", some(FALSE));
-                    add(weight, ".ok=ignored", some(NOT_OK) && !some(DONE));
+                    boolean neverOk =
+                            some(Shape.LINE_NOT_OK) && !some(DONE, MISSING, NULL, ECHO, NO_ECHO);
+                    add(weight, ".ok=ignored", neverOk || (some(NOT_OK) && !some(DONE)));
                     usual("=http", statuses);
                     usual(some(ZERO) ? "=errno" : "=count", some(NEGATIVE));
                     usual("=null:refused", some(NULL) && some(DONE) && !some(VALUE));

@@ -25,7 +25,9 @@ enum Shape {
     ABSENT,
     REFUSED,
     SQLSTATE,
-    NOT_OK;
+    /// `"ok": false` and no reason, in the answer or in a line without one.
+    NOT_OK,
+    LINE_NOT_OK;
 
     private static final Set<Long> HTTP =
             Set.of(

@@ -30,6 +30,7 @@ public final class UserRules {
                     "found",
                     "sqlstate",
                     "bytes",
+                    "printed",
                     "number");
     private static final List<String> ROLES =
             List.of(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
     private static final String COUNTS = Fields.ROWS + "|" + Fields.CHANGED;
     private static final String KEY_COUNTS = COUNTS + "|n|count";
-    private static final String RESULT = "result|data";
+    private static final String RESULT = "result|data|balances";
     static final String PARTS = String.join("|", Fields.VALUE, RESULT, COUNTS);
 
     private static final String KEY = "id|k|key|name|account(id)?";
@@ -151,6 +151,10 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
                 && (oneValue || row == Row.CAS)
                 && (list.get(0) instanceof Boolean) != (list.get(1) instanceof Boolean)) {
             Object value = list.get(list.get(0) instanceof Boolean ? 1 : 0);
+            if (table.f.equals("put-if-absent") && list.get(1) instanceof Boolean) {
+                // Go's `LoadOrStore` answers whether the key was there.
+                table.suggest(Weight.USUAL, ".1=refused");
+            }
             if (list.contains(false)) {
                 return row == Row.CAS ? new Found(value) : Status.ABSENT;
             }
@@ -193,9 +197,7 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
         }
         if (fields.isOnlyNotOk()) {
             table.shapes.add(Shape.NOT_OK);
-            boolean looks =
-                    row == Row.READ || row == Row.SWAP || row == Row.EXISTS || row == Row.DELETE;
-            return looks ? Status.ABSENT : Status.MISMATCH;
+            return row.looksUp() ? Status.ABSENT : Status.MISMATCH;
         }
         Object value = fields.first(Fields.VALUE);
         Status status = fields.status();
@@ -371,7 +373,7 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
         Object status = fields.first("status(code)?|state");
         return fields.first("status(code)?") instanceof Long
                 || fields.first(Fields.VALUE + "|" + RESULT) instanceof Map
-                || fields.first(Fields.ROWS) instanceof List
+                || fields.first(Fields.ROWS + "|balances") instanceof List
                 || (isOnlyStatus(fields.without(Set.of("result"))) && !(status instanceof String));
     }
 

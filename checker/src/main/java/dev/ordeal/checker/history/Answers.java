@@ -433,7 +433,7 @@ final class Answers {
         }
 
         private void done(int answer) {
-            if (answer != columns.result[i]) {
+            if (answer != columns.result[i] || columns.outcome[i] != HistoryBuilder.OK) {
                 ended(HistoryBuilder.OK, answer, null);
             }
         }
@@ -481,7 +481,7 @@ final class Answers {
             boolean filled =
                     filledRanks.getOrDefault(columns.key[i], History.NEVER) < columns.invokeRank[i];
             return (!filled || isWritten(WrittenValues.A_DELETION))
-                    && f.matches("get|read")
+                    && Fields.matches(f, "get|read")
                     && mayBecome(OR_ABSENT);
         }
 
