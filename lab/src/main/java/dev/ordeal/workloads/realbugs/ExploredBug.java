@@ -82,7 +82,7 @@ public record ExploredBug(
                             "no start after a crash between two files of epochs",
                             ZOOKEEPER + "4269",
                             "register",
-                            "epoch",
+                            "current epoch",
                             zooKeeper("3.6.2"),
                             zooKeeper("3.6.3")),
                     new ExploredBug(
