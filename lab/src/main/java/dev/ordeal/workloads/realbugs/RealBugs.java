@@ -222,7 +222,7 @@ public final class RealBugs {
                                     "https://github.com/nats-io/nats-architecture-and-design/blob/main/adr/ADR-31.md",
                                     NATS.of("nats:direct-reads"),
                                     NATS)
-                            .bySeedOfPrograms(7, "partition", Duration.ofSeconds(5)),
+                            .bySeedOfPrograms(4, "partition", Duration.ofSeconds(5)),
                     new RealBug(
                                     "nats-power",
                                     "a stream is gone after all its servers have lost their power",

@@ -55,6 +55,22 @@ final class NatsClient extends NodeSocket implements Client {
         String reply = inbox + ++requests;
         waitFor(timeout);
         send("PUB " + subject + " " + reply + " " + length(text), text);
+        return await(reply);
+    }
+
+    /// A server sends a message to all that it takes for leaders. Without an id each of them may store it, even long after the answer.
+    private Reply askOnce(String subject, String text, Duration timeout) throws IOException {
+        String reply = inbox + ++requests;
+        String headers = "NATS/1.0\r\nNats-Msg-Id: " + reply + "\r\n\r\n";
+        waitFor(timeout);
+        send(
+                "HPUB %s %s %s %s"
+                        .formatted(subject, reply, length(headers), length(headers + text)),
+                headers + text);
+        return await(reply);
+    }
+
+    private Reply await(String reply) throws IOException {
         while (true) {
             String[] words = line().split(" ", -1);
             switch (words[0]) {
@@ -132,12 +148,14 @@ final class NatsClient extends NodeSocket implements Client {
     /// Returns the sequence number of the message, which a majority of replicas has when it is acknowledged. An error may come from
     /// the leader's own storage while others have the message. Only if nobody receives messages, there was certainly no effect.
     private Completion publish(String subject, String text, Duration timeout) throws IOException {
-        Reply reply = ask(SUBJECTS + subject, text, timeout);
+        Reply reply = askOnce(SUBJECTS + subject, text, timeout);
         if (reply.status().equals("503")) {
             return new Completion.Failed("no leader of the stream is known");
         }
         JsonNode acknowledged = JSON.readTree(reply.text());
-        return acknowledged.has("seq") && !acknowledged.has("error")
+        return acknowledged.has("seq")
+                        && !acknowledged.has("error")
+                        && !acknowledged.has("duplicate")
                 ? Completion.saw(acknowledged.path("seq").asLong())
                 : new Completion.Unknown(reply.text());
     }
