@@ -3,6 +3,7 @@ package dev.ordeal.workloads.realbugs;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.systems.fetch.Commands;
@@ -10,7 +11,6 @@ import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.realbugs.ExploredBug.Release;
 import dev.ordeal.workloads.realbugs.ExploredResult.Hunt;
 import dev.ordeal.workloads.session.ProcessorTime;
-import dev.ordeal.workloads.session.ToolProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,13 +115,19 @@ final class ResumedSearch {
                 Files.createDirectories(
                         results.resolve(release.system() + "-" + release.version()));
         Path log = directory.resolve("explore.log");
-        List<String> words =
+        String[] words =
                 Stream.of(arguments, system(directory), List.of("--results", directory.toString()))
                         .flatMap(List::stream)
-                        .toList();
+                        .toArray(String[]::new);
+        List<String> command = new ArrayList<>(Launch.java(ordeal, words).command());
         // As the launcher has them for a search.
-        List<String> command =
-                ToolProcess.command(ordeal, words, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+        command.addAll(
+                1,
+                List.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-Dlogback.configurationFile=logback-ordeal.xml"));
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));

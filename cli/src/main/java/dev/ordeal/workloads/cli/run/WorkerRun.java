@@ -5,9 +5,9 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.results.site.Run;
 import dev.ordeal.workloads.campaign.Campaign;
-import dev.ordeal.workloads.session.ToolProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.Serializable;
@@ -70,14 +70,16 @@ record WorkerRun(Class<?> ordeal, String folder, List<String> arguments)
         Files.createDirectories(Path.of(folder));
         Path messages = Files.createTempFile("ordeal-run-", ".log");
         Process run =
-                new ProcessBuilder(ToolProcess.command(ordeal, arguments))
+                new ProcessBuilder(Launch.java(ordeal, arguments.toArray(String[]::new)).command())
                         .directory(new File(folder))
                         .redirectError(messages.toFile())
                         .start();
         // If this machine is no longer needed, the run ends within 10 s, and so do its nodes.
         Runtime.getRuntime().addShutdownHook(new Thread(run::destroy));
         try {
-            List<String> lines = run.inputReader().lines().toList();
+            // Without the launcher's options, a library may log to the standard output.
+            List<String> lines =
+                    run.inputReader().lines().filter(line -> line.startsWith("{")).toList();
             if (lines.isEmpty()) {
                 throw new IOException(String.join(" ", Files.readAllLines(messages)));
             }
