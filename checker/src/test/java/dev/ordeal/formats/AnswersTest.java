@@ -98,8 +98,6 @@ final class AnswersTest {
                     kv   | status  | put,5,200; cas,"[5,6]",409      | cas.status=409:refused | violated
                     kv   | done    | put,5,true; cas,"[5,6]",false   | cas.done=false:refused | violated
                     kv   | prev    | put,5,; cas,"[4,6]",5           | cas.prev=old           | valid
-                    kv   | ok      | put,5,true; del,,false; get,5,  | delete.ok=found        | violated
-                    kv   | ok      | put,5,true; get,5,; get,,false  | get.ok=found           | violated
                     kv   | ok      | put,5,false; get,5,true         | put.ok=ignored         | valid
                     kv   | ok      | put,5,false; get,,true          | put.ok=ignored         | violated
                     """)

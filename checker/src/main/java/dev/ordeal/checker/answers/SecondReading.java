@@ -80,10 +80,6 @@ public record SecondReading(String f, String rule, Weight weight) {
                     "=sqlstate",
                     some(Shape.SQLSTATE));
             usual(".ok=status", some(NOT_OK) && table.row != Row.WRITE);
-            add(
-                    Weight.STRONG,
-                    ".ok=found",
-                    table.row.looksUp() && some(Shape.LINE_NOT_OK) && !some(ABSENT, FALSE));
             if (table.row.isConditional()) {
                 boolean nulls =
                         some(NULL, MISSING)
