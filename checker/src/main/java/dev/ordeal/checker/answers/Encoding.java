@@ -33,12 +33,12 @@ record Encoding(AnswerTable table) {
             table.zeroValues.add(UserRules.spelling(value));
         }
         if (value != null && !request.isValue(value)) {
-
+            Object printed = printed(value);
             if (isZeroValue(value)) {
                 table.suggest(Weight.USUAL, "=" + UserRules.spelling(value) + ":absent");
             } else if (isWritten(request, value, text(value))) {
                 table.suggest(Weight.USUAL, "=bytes");
-            } else if (printed(value) == null || isWritten(request, value, printed(value))) {
+            } else if (printed == null || isWritten(request, value, printed)) {
                 table.suggest(Weight.USUAL, "=printed");
             }
         }

@@ -96,7 +96,6 @@ public record SecondReading(String f, String rule, Weight weight) {
                     usual("=http", statuses);
                     // A client that has a word for nothing needs no zero value.
                     if (!some(ABSENT)) {
-
                         table.zeroValues.forEach(zero -> usual("=" + zero + ":absent", true));
                     }
                 }
