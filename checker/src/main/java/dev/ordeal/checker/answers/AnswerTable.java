@@ -86,7 +86,9 @@ public final class AnswerTable {
     /// Whether a map with a field of this name may be around an answer.
     public static boolean mayWrap(String field) {
         String name = Fields.plainName(field);
-        return Fields.matches(name, Wrapping.PARTS) || Fields.isStatus(name, true);
+        return Fields.matches(name, Wrapping.PARTS)
+                || name.equals(Wrapping.BALANCES)
+                || Fields.isStatus(name, true);
     }
 
     public Meaning meaning(Request request, @Nullable Object answer) {

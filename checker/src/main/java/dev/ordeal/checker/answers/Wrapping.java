@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
     private static final String COUNTS = Fields.ROWS + "|" + Fields.CHANGED;
     private static final String KEY_COUNTS = COUNTS + "|n|count";
-    private static final String RESULT = "result|data|balances";
+    private static final String RESULT = "result|data";
+
+    /// Around the entries of a bank. In other answers it is a field like any other.
+    static final String BALANCES = "balances";
+
     static final String PARTS = String.join("|", Fields.VALUE, RESULT, COUNTS);
 
     private static final String KEY = "id|k|key|name|account(id)?";
@@ -278,6 +282,9 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
         if (fields.has(RESULT)) {
             return open(fields.first(RESULT));
         }
+        if (hasBalances(fields)) {
+            return open(fields.first(BALANCES));
+        }
         if (isOnlyStatus(fields)) {
             return new Value(null);
         }
@@ -369,12 +376,17 @@ record Wrapping(AnswerTable table, Row row, UserRules rules, Request request) {
     }
 
     /// Where values are maps, one may have a `status` or a `value` of its own.
-    private static boolean isAroundAMap(Fields fields) {
+    private boolean isAroundAMap(Fields fields) {
         Object status = fields.first("status(code)?|state");
         return fields.first("status(code)?") instanceof Long
                 || fields.first(Fields.VALUE + "|" + RESULT) instanceof Map
-                || fields.first(Fields.ROWS + "|balances") instanceof List
+                || fields.first(Fields.ROWS) instanceof List
+                || hasBalances(fields)
                 || (isOnlyStatus(fields.without(Set.of("result"))) && !(status instanceof String));
+    }
+
+    private boolean hasBalances(Fields fields) {
+        return row == Row.ENTRIES && !isScalar(fields.first(BALANCES));
     }
 
     /// Whether all fields say what came of the operation, or hold no value.
