@@ -19,6 +19,8 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <gpg.skip>true</gpg.skip>
+    <!-- The classes that the last lint left behind are tests of other modules, which run them. -->
+    <skipITs>true</skipITs>
   </properties>
 
   <!-- The libraries of all modules, and none of the modules: it would wait for their tests. -->
