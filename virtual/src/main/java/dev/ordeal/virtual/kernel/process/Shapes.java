@@ -29,7 +29,12 @@ final class Shapes {
         for (int at = path.lastIndexOf('/') + 1; at < path.length(); ) {
             int end = Math.max(at + 1, endOfWord(path, at));
             String word = path.substring(at, end);
-            shape.append(isNumber(word) ? stem(word) + "#" : word.charAt(0) <= ' ' ? "_" : word);
+            // `log.ff` follows `log.fe`.
+            boolean isCounter = path.startsWith(".", at - 1) && isHex(word) && !word.equals("db");
+            shape.append(
+                    isCounter || isNumber(word)
+                            ? stem(word) + "#"
+                            : word.charAt(0) <= ' ' ? "_" : word);
             at = end;
         }
         return shape.toString();

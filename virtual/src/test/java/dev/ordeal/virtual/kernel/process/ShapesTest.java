@@ -13,11 +13,13 @@ final class ShapesTest {
                         Stream.of(
                                         "/d/0000000000000a-00ff.wal",
                                         "log.1000000a1",
+                                        "log.fa",
+                                        "7.snap.db",
                                         "seg12.tmp",
                                         "/d/db",
                                         "a b")
                                 .map(Shapes::ofPath))
-                .containsExactly("#-#.wal", "log.#", "seg#.tmp", "db", "a_b");
+                .containsExactly("#-#.wal", "log.#", "log.#", "#.snap.db", "seg#.tmp", "db", "a_b");
     }
 
     @Test
