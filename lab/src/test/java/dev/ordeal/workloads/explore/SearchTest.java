@@ -3,7 +3,9 @@ package dev.ordeal.workloads.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.workloads.plan.PlanJson;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +80,50 @@ final class SearchTest {
                     .ignoringFields("seed", "faults", "options")
                     .isEqualTo(given);
         }
+    }
+
+    @Test
+    void messagesWithRandomIdsLeaveRoomForOtherBehaviours() {
+        Map<String, Integer> known = new TreeMap<>();
+        IntStream.range(0, 5_000).forEach(id -> known.put("event send " + id, id));
+        Map<String, Long> seen =
+                Map.of("event send other", 1L, "start answer other", 1L, "event fsync wal", 1L);
+
+        Lesson lesson = Lesson.of(new Observation(ExitCode.VALID, "", "", 1, 1, seen), known);
+
+        assertThat(lesson.observation().behaviours()).containsOnlyKeys("event fsync wal");
+    }
+
+    @Test
+    void someTriesCutOneFailoverAfterTheOtherShortAtItsEnd() {
+        RunSpec calm = ExploredStore.spec("etcd", 3);
+        EventCatalog events = new EventCatalog();
+        events.addOfFailover("log asks for votes");
+        events.addOfFailover("log leads");
+        RunSpec spec = calm.with(Tolerance.faults(calm));
+
+        Stream<List<Strike>> tries =
+                IntStream.range(0, 30)
+                        .mapToObj(index ->
+                                new BareQuorums()
+                                        .strikes(
+                                                new Stretch(
+                                                        spec,
+                                                        0,
+                                                        10_000 * Stretch.MILLI,
+                                                        1_000 * Stretch.MILLI,
+                                                        Timing.CALM,
+                                                        null,
+                                                        events,
+                                                        Dice.of(1, index))));
+
+        assertThat(tries)
+                .anySatisfy(strikes ->
+                        assertThat(strikes.subList(1, strikes.size()))
+                                .hasSizeGreaterThan(4)
+                                .allMatch(strike ->
+                                        strike.fault().kind().equals("partition")
+                                                && strike.trigger() != null && strike.trigger().event().equals("log leads")));
     }
 
     private List<String> borne(String tolerates) throws IOException {

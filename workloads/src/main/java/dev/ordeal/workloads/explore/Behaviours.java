@@ -88,6 +88,15 @@ final class Behaviours {
                 : Optional.empty();
     }
 
+    static boolean isMessage(String name) {
+        return (name.startsWith(EVENT) || name.startsWith(IN_START))
+                && Event.isMessage(name.substring(name.indexOf(' ') + 1));
+    }
+
+    static boolean isAssertion(String name) {
+        return name.startsWith(EXPECTED) || name.startsWith(REACHED);
+    }
+
     /// The kind of a fault, or the whole name of a chore.
     static String faultName(String text) {
         return text.startsWith("chore ") ? text : text.split(" ", 2)[0];

@@ -13,7 +13,15 @@ import java.util.stream.IntStream;
 record Lesson(Observation observation, String known) {
     private static final int MOST_BEHAVIOURS = 30_000;
 
+    /// Messages that begin with random ids have new shapes without end, which would leave no room for other behaviours.
+    private static final int MOST_MESSAGES = 1_000;
+
     static Lesson of(Observation observation, Map<String, Integer> numbers) {
+        boolean hasRoom = numbers.size() < MOST_BEHAVIOURS;
+        boolean hasRoomForMessages =
+                hasRoom
+                        && numbers.keySet().stream().filter(Behaviours::isMessage).count()
+                                < MOST_MESSAGES;
         BitSet known = new BitSet();
         Map<String, Long> news = new LinkedHashMap<>();
         observation
@@ -22,8 +30,8 @@ record Lesson(Observation observation, String known) {
                     Integer number = numbers.get(name);
                     if (number != null) {
                         known.set(number);
-                    } else if (numbers.size() < MOST_BEHAVIOURS
-                            || name.startsWith(Behaviours.REACHED)) {
+                    } else if (Behaviours.isAssertion(name)
+                            || (Behaviours.isMessage(name) ? hasRoomForMessages : hasRoom)) {
                         news.put(name, nanos);
                     }
                 });
