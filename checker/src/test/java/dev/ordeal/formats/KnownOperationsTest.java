@@ -200,4 +200,16 @@ final class KnownOperationsTest {
                 .as(second)
                 .isEqualTo(verdict);
     }
+
+    @Test
+    void anOkThatOnlyLookupsHaveMaySayFound() throws IOException {
+        String put = "'op':'put','value':'a'";
+        String hit = "'op':'get','result':'a','ok':true";
+        String miss = "'op':'get','ok':false";
+        assertThat(verdict("kv", put, hit, miss)).isEqualTo("undecided");
+        assertThat(verdict("kv", miss, put, hit)).isEqualTo("valid");
+        assertThat(verdict("kv", put + ",'ok':true", hit, miss)).isEqualTo("valid");
+        assertThat(verdict("kv", put, hit, "'op':'delete','ok':false", "'op':'delete','ok':true"))
+                .isEqualTo("undecided");
+    }
 }

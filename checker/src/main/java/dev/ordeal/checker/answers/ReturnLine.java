@@ -67,6 +67,9 @@ public final class ReturnLine {
 
     /// The fields that make up the answer of an operation that was done; empty if its result says it all.
     public Map<String, @Nullable Object> answer() {
+        if (!event && Boolean.TRUE.equals(line.first("ok"))) {
+            table.shapes.add(Shape.LINE_OK);
+        }
         Fields answer = line.only(this::belongs);
         boolean unusual = line.status() != Status.DONE || line.hasStatusZero();
         if (!isExplained()) {

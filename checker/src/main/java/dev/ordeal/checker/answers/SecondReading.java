@@ -66,6 +66,9 @@ public record SecondReading(String f, String rule, Weight weight) {
         choices.stream()
                 .filter(each -> each.table.rules.convention.isEmpty())
                 .forEach(each -> each.addAll(zeroReleases));
+        if (choices.stream().noneMatch(Choice::hasOkAsStatus)) {
+            choices.forEach(Choice::addOkAsFound);
+        }
         return readings.stream().distinct().toList();
     }
 
@@ -190,6 +193,19 @@ public record SecondReading(String f, String rule, Weight weight) {
                 }
                 default -> {}
             }
+        }
+
+        /// Whether its lines say `ok` although it looks nothing up and has no condition.
+        boolean hasOkAsStatus() {
+            return some(Shape.LINE_OK) && !table.row.looksUp() && !table.row.isConditional();
+        }
+
+        /// Go's `v, ok := m[k]`, where an empty value is left out.
+        void addOkAsFound() {
+            add(
+                    Weight.STRONG,
+                    ".ok=found",
+                    table.row.looksUp() && some(Shape.LINE_OK) && some(Shape.LINE_NOT_OK));
         }
 
         boolean onlyZeros() {

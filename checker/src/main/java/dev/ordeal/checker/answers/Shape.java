@@ -27,7 +27,9 @@ enum Shape {
     SQLSTATE,
     /// `"ok": false` and no reason, in the answer or in a line without one.
     NOT_OK,
-    LINE_NOT_OK;
+    LINE_NOT_OK,
+    /// `"ok": true` in the line.
+    LINE_OK;
 
     private static final Set<Long> HTTP =
             Set.of(
