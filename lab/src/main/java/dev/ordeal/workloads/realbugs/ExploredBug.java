@@ -66,7 +66,8 @@ public record ExploredBug(
                             "a server that was behind lacks acknowledged writes",
                             ZOOKEEPER + "4925",
                             "set",
-                            "nodes, set",
+                            // After one, every version can have a gap in its log.
+                            "nodes, set(?!.*power failure)",
                             zooKeeper("3.9.3"),
                             zooKeeper("3.9.4")),
                     new ExploredBug(

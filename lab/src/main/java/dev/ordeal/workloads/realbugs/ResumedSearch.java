@@ -101,7 +101,10 @@ final class ResumedSearch {
                     new Finding(
                             Descriptions.many(nodes, "node")
                                     + ", "
-                                    + discovery.path("cause").asText(),
+                                    + discovery.path("cause").asText()
+                                    + (discovery.path("hasPowerFailure").asBoolean()
+                                            ? ", with a power failure"
+                                            : ""),
                             cpuSeconds + discovery.path("cpuSeconds").asLong(),
                             tries));
         }

@@ -123,7 +123,24 @@ final class SearchTest {
                                 .hasSizeGreaterThan(4)
                                 .allMatch(strike ->
                                         strike.fault().kind().equals("partition")
-                                                && strike.trigger() != null && strike.trigger().event().equals("log leads")));
+                                                && strike.trigger() != null
+                                                && strike.trigger().event().equals("log leads")));
+    }
+
+    @Test
+    void aFindingWithAPowerFailureHidesNoneWithout() {
+        Observation without =
+                new Observation(
+                        ExitCode.VIOLATED, "stale read", "", 1, 1, Map.of("fault kill", 1L));
+        Observation with = without.with(Map.of("fault power", 1L));
+        List<Observation> tries = List.of(without, with, with.as(ExitCode.VIOLATED, "lost write"));
+
+        assertThat(tries)
+                .filteredOn(new Discovery(1, "stale read", "", "", 1, true)::explains)
+                .containsExactly(with);
+        assertThat(tries)
+                .filteredOn(new Discovery(1, "stale read", "", "", 1, false)::explains)
+                .containsExactly(without, with);
     }
 
     private List<String> borne(String tolerates) throws IOException {

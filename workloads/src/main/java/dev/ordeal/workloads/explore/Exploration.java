@@ -145,7 +145,7 @@ public final class Exploration {
             write(seen.as(ExitCode.UNDECIDED, ""), null);
             return;
         }
-        boolean isNewCause = !seen.cause().isEmpty() && !tally.knows(seen.cause());
+        boolean isNewCause = !seen.cause().isEmpty() && !tally.knowsCauseOf(seen);
         if (isNewCause) {
             journal.keepPlan(search.tries(), search.plan(search.tries()));
         }
@@ -178,7 +178,11 @@ public final class Exploration {
                         seen.cause(),
                         Summary.of(result.judged().judgement()).sentence(),
                         result.run().path().toString(),
-                        cpuSeconds));
+                        cpuSeconds,
+                        seen.hasPowerFailure()
+                                && result.plan().plan().strikes().stream()
+                                        .anyMatch(
+                                                strike -> strike.fault().kind().equals("power"))));
 
         return listener.found(result.plan(), journal.planOf(index), result.run(), result.judged());
     }

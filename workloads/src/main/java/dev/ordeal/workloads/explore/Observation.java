@@ -70,6 +70,10 @@ record Observation(
         return new Observation(result, cause, sentence, virtualNanos, outageNanos, others);
     }
 
+    boolean hasPowerFailure() {
+        return behaviours.containsKey(Behaviours.FAULT + "power");
+    }
+
     static String cause(Judgement judgement) {
         for (Finding finding : judgement.findings()) {
             if (finding.verdict() instanceof Verdict.Violated violated) {

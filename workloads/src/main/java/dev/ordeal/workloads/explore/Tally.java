@@ -49,9 +49,9 @@ final class Tally {
         return Objects.requireNonNull(curve.floorEntry(count)).getValue();
     }
 
-    boolean knows(String cause) {
-        return doubts.containsKey(cause)
-                || discoveries.stream().anyMatch(found -> found.cause().equals(cause));
+    boolean knowsCauseOf(Observation seen) {
+        return doubts.containsKey(seen.cause())
+                || discoveries.stream().anyMatch(found -> found.explains(seen));
     }
 
     SearchSummary summary(Reach reach) {
