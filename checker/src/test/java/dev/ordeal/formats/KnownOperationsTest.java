@@ -207,6 +207,13 @@ final class KnownOperationsTest {
         String hit = "'op':'get','result':'a','ok':true";
         String miss = "'op':'get','ok':false";
         assertThat(verdict("kv", put, hit, miss)).isEqualTo("undecided");
+        Path file = directory.resolve("history.jsonl");
+        Import said =
+                Import.USUAL
+                        .withModel("kv")
+                        .withVocabulary(KnownOperations.of("linearizable kv"))
+                        .withAnswers("get=default");
+        assertThat(Histories.read(file, Histories.sniff(file), said).doubts().readings()).isEmpty();
         assertThat(verdict("kv", miss, put, hit)).isEqualTo("valid");
         assertThat(verdict("kv", put + ",'ok':true", hit, miss)).isEqualTo("valid");
         assertThat(verdict("kv", put, hit, "'op':'delete','ok':false", "'op':'delete','ok':true"))

@@ -63,17 +63,15 @@ public record SecondReading(String f, String rule, Weight weight) {
         boolean zeroReleases =
                 choices.stream()
                         .anyMatch(each -> each.table.row == Row.ATTEMPT && each.onlyZeros());
+        boolean okIsStatus = choices.stream().anyMatch(Choice::hasOkAsStatus);
         choices.stream()
                 .filter(each -> each.table.rules.convention.isEmpty())
-                .forEach(each -> each.addAll(zeroReleases));
-        if (choices.stream().noneMatch(Choice::hasOkAsStatus)) {
-            choices.forEach(Choice::addOkAsFound);
-        }
+                .forEach(each -> each.addAll(zeroReleases, okIsStatus));
         return readings.stream().distinct().toList();
     }
 
     private record Choice(AnswerTable table, List<SecondReading> readings) {
-        void addAll(boolean zeroReleases) {
+        void addAll(boolean zeroReleases, boolean okIsStatus) {
             boolean statuses = some(HTTP_CODE) && !some(ONE, OTHER_NUMBER, NEGATIVE);
             boolean codes = some(ZERO) && !some(ONE, TRUE, DONE, HTTP_CODE);
             String errno = onlyZeros() ? "=0:done" : "=errno";
@@ -83,6 +81,10 @@ public record SecondReading(String f, String rule, Weight weight) {
                     "=sqlstate",
                     some(Shape.SQLSTATE));
             usual(".ok=status", some(NOT_OK) && table.row != Row.WRITE);
+            if (table.row.looksUp() && !okIsStatus) {
+                // Go's `v, ok := m[k]`, where an empty value is left out.
+                add(Weight.STRONG, ".ok=found", some(Shape.LINE_OK) && some(Shape.LINE_NOT_OK));
+            }
             if (table.row.isConditional()) {
                 boolean nulls =
                         some(NULL, MISSING)
@@ -198,14 +200,6 @@ public record SecondReading(String f, String rule, Weight weight) {
         /// Whether its lines say `ok` although it looks nothing up and has no condition.
         boolean hasOkAsStatus() {
             return some(Shape.LINE_OK) && !table.row.looksUp() && !table.row.isConditional();
-        }
-
-        /// Go's `v, ok := m[k]`, where an empty value is left out.
-        void addOkAsFound() {
-            add(
-                    Weight.STRONG,
-                    ".ok=found",
-                    table.row.looksUp() && some(Shape.LINE_OK) && some(Shape.LINE_NOT_OK));
         }
 
         boolean onlyZeros() {
