@@ -94,30 +94,46 @@ final class SearchTest {
         assertThat(lesson.observation().behaviours()).containsOnlyKeys("event fsync wal");
     }
 
-    @Test
-    void someTriesCutOneFailoverAfterTheOtherShortAtItsEnd() {
-        RunSpec calm = ExploredStore.spec("etcd", 3);
+    private static Stream<List<Strike>> draws(Way way, int nodes) {
+        RunSpec calm = ExploredStore.spec("etcd", nodes);
+        RunSpec spec = calm.with(Tolerance.faults(calm));
         EventCatalog events = new EventCatalog();
         events.addOfFailover("log asks for votes");
         events.addOfFailover("log leads");
-        RunSpec spec = calm.with(Tolerance.faults(calm));
+        return IntStream.range(0, 30)
+                .mapToObj(index ->
+                        new Stretch(
+                                spec,
+                                0,
+                                10_000 * Stretch.MILLI,
+                                1_000 * Stretch.MILLI,
+                                Timing.CALM,
+                                null,
+                                events,
+                                Dice.of(1, index)))
+                .map(way::strikes);
+    }
 
-        Stream<List<Strike>> tries =
-                IntStream.range(0, 30)
-                        .mapToObj(index ->
-                                new BareQuorums()
-                                        .strikes(
-                                                new Stretch(
-                                                        spec,
-                                                        0,
-                                                        10_000 * Stretch.MILLI,
-                                                        1_000 * Stretch.MILLI,
-                                                        Timing.CALM,
-                                                        null,
-                                                        events,
-                                                        Dice.of(1, index))));
+    private static long mostAtOnce(List<Strike> strikes) {
+        return strikes.stream()
+                .mapToLong(Strike::atNanos)
+                .map(at ->
+                        strikes.stream()
+                                .filter(it -> it.atNanos() <= at && at <= it.endNanos())
+                                .count())
+                .max()
+                .orElse(0);
+    }
 
-        assertThat(tries)
+    @Test
+    void rollingAbsencesOverlapButLeaveAMajority() {
+        assertThat(draws(new RollingAbsences(), 5).map(SearchTest::mostAtOnce)).containsOnly(2L);
+        assertThat(draws(new RollingAbsences(), 7).map(SearchTest::mostAtOnce)).containsOnly(3L);
+    }
+
+    @Test
+    void someTriesCutOneFailoverAfterTheOtherShortAtItsEnd() {
+        assertThat(draws(new BareQuorums(), 3))
                 .anySatisfy(strikes ->
                         assertThat(strikes.subList(1, strikes.size()))
                                 .hasSizeGreaterThan(4)

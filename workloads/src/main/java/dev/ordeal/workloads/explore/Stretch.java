@@ -30,6 +30,11 @@ record Stretch(
         return 2 * timing.latencyNanos() + timing.syncNanos();
     }
 
+    /// How many nodes can be away while a majority is left.
+    int minority() {
+        return (spec.nodes() - 1) / 2;
+    }
+
     long lengthNanos() {
         return toNanos - fromNanos;
     }

@@ -17,6 +17,7 @@ interface Way {
                     new CrashPoints(),
                     new Blackouts(),
                     new BareQuorums(),
+                    new RollingAbsences(),
                     new Delays());
 
     /// How often it is drawn, beside the others.
