@@ -24,7 +24,11 @@ record BareQuorums() implements Way {
     ///
     /// @param isSettled whether the quorum first gets the time for a failover
     /// @param crash of the node at the event, which then stays; null: that node leaves
-    private record Exchange(String event, boolean isSettled, @Nullable Fault crash) {}
+    private record Exchange(String event, boolean isSettled, @Nullable Fault crash) {
+        boolean isCrashInFailover() {
+            return crash != null && !isSettled;
+        }
+    }
 
     @Override
     public int weight(Stretch stretch) {
@@ -36,7 +40,7 @@ record BareQuorums() implements Way {
         Dice dice = stretch.dice();
         List<Fault> possible = stretch.faultsOfOne(ABSENCES);
         List<Strike> strikes = new ArrayList<>();
-        if (possible.isEmpty() || stretch.spec().nodes() < 3) {
+        if (possible.isEmpty() || stretch.minority() == 0) {
             return strikes;
         }
         boolean cascades = dice.percent(CASCADES_PERCENT);
@@ -44,16 +48,21 @@ record BareQuorums() implements Way {
         List<Exchange> exchanges =
                 cascades
                         ? cascade(stretch)
-                        : Stream.generate(() -> exchange(stretch))
+                        : Stream.generate(() -> exchange(stretch, dice.percent(45)))
                                 .limit(dice.logBetween(2, 8))
                                 .toList();
         long election = stretch.electionNanos();
         long at = stretch.fromNanos();
+        Exchange exchange = new Exchange(ANY_SEND, false, null);
         for (long legs = 3 * stretch.lengthNanos() / election / 2; legs > 0; legs--) {
-            Exchange exchange =
-                    strikes.isEmpty() ? new Exchange(ANY_SEND, false, null) : dice.oneOf(exchanges);
+
             at += exchange.isSettled ? dice.logBetween(election, 2 * election) : Stretch.MILLI;
             strikes.addAll(leg(stretch, at, exchange, dice.oneOf(absences)));
+            // Clients see what a crash in a failover has done only if the new quorum serves them.
+            exchange =
+                    exchange.isCrashInFailover() && dice.percent(80)
+                            ? exchange(stretch, true)
+                            : dice.oneOf(exchanges);
         }
         return strikes;
     }
@@ -71,10 +80,10 @@ record BareQuorums() implements Way {
                         null));
     }
 
-    private static Exchange exchange(Stretch stretch) {
+    private static Exchange exchange(Stretch stretch, boolean isSettled) {
         Dice dice = stretch.dice();
         EventCatalog events = stretch.events();
-        boolean isSettled = dice.percent(45);
+
         Optional<String> drawn =
                 dice.percent(15)
                         ? events.any(dice)
@@ -119,7 +128,7 @@ record BareQuorums() implements Way {
                             .triggeredBy(trigger));
         }
         long longest = dice.between(2 * stretch.electionNanos(), 3 * stretch.electionNanos());
-        for (int i = 0; i < (stretch.spec().nodes() - 1) / 2; i++) {
+        for (int i = 0; i < stretch.minority(); i++) {
             strikes.add(
                     stretch.strike(atNanos, longest, absence).triggeredBy(trigger.delayed(delay)));
         }
