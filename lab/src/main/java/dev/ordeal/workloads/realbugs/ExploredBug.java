@@ -91,7 +91,7 @@ public record ExploredBug(
                             "with I/O threads, an answer before the fsync",
                             "https://github.com/redis/redis/pull/9678",
                             "register",
-                            "linearizable",
+                            "lost write",
                             new Release("redis", "6.2.6"),
                             new Release("redis", "7.0.0")));
 
