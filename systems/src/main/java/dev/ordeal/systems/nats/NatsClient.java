@@ -2,6 +2,7 @@ package dev.ordeal.systems.nats;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -19,10 +20,23 @@ import org.jspecify.annotations.Nullable;
 
 /// A client of one server. A register is the last message of a subject, the elements of a set are the subjects below one, and an id
 /// is the sequence number of a message.
+///
+/// A leader answers reads without asking the others, and so does a deposed one. So a read first publishes a message, the barrier, and
+/// counts only if a replica that has the barrier bears it out.
+
 final class NatsClient extends NodeSocket implements Client {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String STREAM = "ordeal";
     private static final String SUBJECTS = STREAM + ".";
+
+    private static final String VALUE = ".value";
+    private static final String BARRIER = ".barrier";
+
+    /// The header of a message that deletes the earlier ones of its subject.
+    private static final String ROLLUP = "Nats-Rollup: sub\r\n";
+
+    private static final Completion BEHIND =
+            new Completion.Failed("a replica that is behind has answered");
 
     /// The error code for a missing message; a missing stream has another code.
     private static final int NO_MESSAGE = 10037;
@@ -59,9 +73,10 @@ final class NatsClient extends NodeSocket implements Client {
     }
 
     /// A server sends a message to all that it takes for leaders. Without an id each of them may store it, even long after the answer.
-    private Reply askOnce(String subject, String text, Duration timeout) throws IOException {
+    private Reply askOnce(String subject, String header, String text, Duration timeout)
+            throws IOException {
         String reply = inbox + ++requests;
-        String headers = "NATS/1.0\r\nNats-Msg-Id: " + reply + "\r\n\r\n";
+        String headers = "NATS/1.0\r\nNats-Msg-Id: " + reply + "\r\n" + header + "\r\n";
         waitFor(timeout);
         send(
                 "HPUB %s %s %s %s"
@@ -101,11 +116,11 @@ final class NatsClient extends NodeSocket implements Client {
                 all.substring(Integer.parseInt(words[words.length - 2])));
     }
 
-    /// Creates the stream, which keeps the last message of each subject.
+    /// Creates the stream, which keeps every message but replaced barriers.
     void prepare() throws IOException {
         String settings =
                 """
-                {"name": "%s", "subjects": ["%s>"], "num_replicas": %s, "max_msgs_per_subject": 1,
+                {"name": "%s", "subjects": ["%s>"], "num_replicas": %s, "allow_rollup_hdrs": true,
                  "allow_direct": true, "retention": "limits", "storage": "file", "discard": "old"}\
                 """
                         .formatted(STREAM, SUBJECTS, replicas)
@@ -135,9 +150,9 @@ final class NatsClient extends NodeSocket implements Client {
         Completion completion =
                 switch (operation.f()) {
                     case Operation.READ -> read(key, timeout);
-                    case Operation.ADD -> publish(key + "." + operation.text(), "", timeout);
-                    case Operation.WRITE -> publish(key, operation.text(), timeout);
-                    case Operation.GENERATE -> publish(key, "", timeout);
+                    case Operation.ADD -> publish(key + "." + operation.text(), "", "", timeout);
+                    case Operation.WRITE -> publish(key + VALUE, "", operation.text(), timeout);
+                    case Operation.GENERATE -> publish(key, "", "", timeout);
                     default ->
                             throw new UnsupportedOperationException("nats has no " + operation.f());
                 };
@@ -147,8 +162,9 @@ final class NatsClient extends NodeSocket implements Client {
 
     /// Returns the sequence number of the message, which a majority of replicas has when it is acknowledged. An error may come from
     /// the leader's own storage while others have the message. Only if nobody receives messages, there was certainly no effect.
-    private Completion publish(String subject, String text, Duration timeout) throws IOException {
-        Reply reply = askOnce(SUBJECTS + subject, text, timeout);
+    private Completion publish(String subject, String header, String text, Duration timeout)
+            throws IOException {
+        Reply reply = askOnce(SUBJECTS + subject, header, text, timeout);
         if (reply.status().equals("503")) {
             return new Completion.Failed("no leader of the stream is known");
         }
@@ -160,39 +176,57 @@ final class NatsClient extends NodeSocket implements Client {
                 : new Completion.Unknown(reply.text());
     }
 
-    /// A leader answers reads without asking the others. So the client first publishes a message: its acknowledgement shows that
-    /// the leader still is one.
     private Completion read(String key, Duration timeout) throws IOException {
-        if (!direct && !(publish("barrier", "", timeout) instanceof Completion.Ok)) {
-            return new Completion.Failed("no message is acknowledged, and so none is read");
+        boolean isSet = key.startsWith("set");
+        if (direct) {
+            return isSet ? readSet(key, 0, timeout) : Completion.saw(readDirectly(key, timeout));
         }
-        return Completion.saw(key.startsWith("set") ? elements(key, timeout) : last(key, timeout));
+        String subject = isSet ? "sets" + BARRIER : key + BARRIER;
+        if (publish(subject, ROLLUP, "", timeout) instanceof Completion.Ok ok
+                && ok.seen() instanceof Result.Value(Long barrier)) {
+            return isSet ? readSet(key, barrier, timeout) : readRegister(key, barrier, timeout);
+        }
+        return new Completion.Failed("no message is acknowledged, and so none is read");
     }
 
-    private List<String> elements(String key, Duration timeout) throws IOException {
+    private Completion readSet(String key, long barrier, Duration timeout) throws IOException {
         String below = SUBJECTS + key + ".";
-        String settings = "{\"subjects_filter\": \"" + below + ">\"}";
+        String filter = "{\"subjects_filter\": \"" + below + ">\"}";
+        JsonNode state = api("STREAM.INFO", filter, timeout).path("state");
         List<String> elements = new ArrayList<>();
-        api("STREAM.INFO", settings, timeout)
-                .path("state")
-                .path("subjects")
+        state.path("subjects")
                 .fieldNames()
                 .forEachRemaining(subject -> elements.add(subject.substring(below.length())));
-        return elements;
+        return state.path("last_seq").asLong() >= barrier ? Completion.saw(elements) : BEHIND;
     }
 
-    private @Nullable String last(String key, Duration timeout) throws IOException {
-        String settings = "{\"last_by_subj\": \"" + SUBJECTS + key + "\"}";
-        if (direct) {
-            Reply reply = ask("$JS.API.DIRECT.GET." + STREAM, settings, timeout);
-            return switch (reply.status()) {
-                case "" -> reply.text();
-                case "404" -> null;
-                default -> throw new IOException("nobody answers: " + reply.status());
-            };
+    /// An answer does not say how far its replica is. But a value was the last one before the barrier if the next message of its key
+    /// is that barrier or a later one, whichever replica says so.
+    private Completion readRegister(String key, long barrier, Duration timeout) throws IOException {
+        JsonNode last = message(lastValueOf(key), timeout);
+        long written = last.path("seq").asLong();
+        String next =
+                "{\"seq\": %s, \"next_by_subj\": \"%s.*\"}".formatted(written + 1, SUBJECTS + key);
+        if (written < barrier && message(next, timeout).path("seq").asLong() < barrier) {
+            return BEHIND;
         }
-        JsonNode answer = api("STREAM.MSG.GET", settings, timeout);
-        JsonNode message = answer.path("message");
-        return message.isMissingNode() ? null : JsonApi.text(message.path("data"));
+        return Completion.saw(last.isMissingNode() ? null : JsonApi.text(last.path("data")));
+    }
+
+    private @Nullable String readDirectly(String key, Duration timeout) throws IOException {
+        Reply reply = ask("$JS.API.DIRECT.GET." + STREAM, lastValueOf(key), timeout);
+        return switch (reply.status()) {
+            case "" -> reply.text();
+            case "404" -> null;
+            default -> throw new IOException("nobody answers: " + reply.status());
+        };
+    }
+
+    private JsonNode message(String query, Duration timeout) throws IOException {
+        return api("STREAM.MSG.GET", query, timeout).path("message");
+    }
+
+    private static String lastValueOf(String key) {
+        return "{\"last_by_subj\": \"" + SUBJECTS + key + VALUE + "\"}";
     }
 }

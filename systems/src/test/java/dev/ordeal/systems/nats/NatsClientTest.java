@@ -19,27 +19,58 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 final class NatsClientTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final String BARRIER = "{'seq': 9}";
+
     private final BlockingQueue<String> ids = new LinkedBlockingQueue<>();
 
     @Test
     void aMessageThatReachesTwoLeadersHasOneIdAndOneAnswer()
             throws IOException, InterruptedException {
-        Duration timeout = Duration.ofSeconds(30);
+        try (NatsClient client = clientThatIsAnswered("{'seq': 1}", "{'seq': 2}")) {
+            Operation generate = new Operation(Operation.GENERATE, "ids", null);
+            assertThat(client.invoke(generate, TIMEOUT)).isEqualTo(Completion.saw(1L));
+            assertThat(client.invoke(generate, TIMEOUT)).isEqualTo(Completion.saw(2L));
+            assertThat(List.of(ids.take(), ids.take())).doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void aValueCountsOnlyIfNothingLiesBetweenItAndTheBarrier() throws IOException {
+        String value = "{'message': {'seq': 3, 'data': 'MzA='}}";
+        String none = "{'error': {'err_code': 10037}}";
+        assertThat(read("k1", BARRIER, value, "{'message': {'seq': 9}}"))
+                .isEqualTo(Completion.saw("30"));
+        assertThat(read("k1", BARRIER, value, "{'message': {'seq': 8}}"))
+                .isInstanceOf(Completion.Failed.class);
+        assertThat(read("k1", BARRIER, value, none)).isInstanceOf(Completion.Failed.class);
+        assertThat(read("k1", BARRIER, none, none)).isInstanceOf(Completion.Failed.class);
+    }
+
+    @Test
+    void aSetCountsOnlyFromAReplicaThatHasTheBarrier() throws IOException {
+        assertThat(read("set1", BARRIER, "{'state': {'last_seq': 9}}"))
+                .isEqualTo(Completion.saw(List.of()));
+        assertThat(read("set1", BARRIER, "{'state': {'last_seq': 8}}"))
+                .isInstanceOf(Completion.Failed.class);
+    }
+
+    private Completion read(String key, String... answers) throws IOException {
+        try (NatsClient client = clientThatIsAnswered(answers)) {
+            return client.invoke(Operation.read(key), TIMEOUT);
+        }
+    }
+
+    private NatsClient clientThatIsAnswered(String... answers) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual().start(() -> answerTwice(server));
-            try (NatsClient client =
-                    new NatsClient(
-                            new Address("127.0.0.1", server.getLocalPort()), timeout, false, 3)) {
-                Operation generate = new Operation(Operation.GENERATE, "ids", null);
-                assertThat(client.invoke(generate, timeout)).isEqualTo(Completion.saw(1L));
-                assertThat(client.invoke(generate, timeout)).isEqualTo(Completion.saw(2L));
-                assertThat(List.of(ids.take(), ids.take())).doesNotHaveDuplicates();
-            }
+            Thread.ofVirtual().start(() -> answerTwice(server, answers));
+            return new NatsClient(
+                    new Address("127.0.0.1", server.getLocalPort()), TIMEOUT, false, 3);
         }
     }
 
     /// As a leader and a deposed one do.
-    private void answerTwice(ServerSocket server) {
+    private void answerTwice(ServerSocket server, String... answers) {
         try (Socket client = server.accept()) {
             client.getOutputStream().write("PONG\r\n".getBytes(UTF_8));
             BufferedReader in =
@@ -49,13 +80,11 @@ final class NatsClientTest {
                 if (line.startsWith("Nats-Msg-Id: ")) {
                     ids.add(line);
                 }
-                if (line.startsWith("HPUB ")) {
+                if (line.matches("H?PUB .*")) {
+                    String json = answers[published++].replace('\'', '"');
                     String answer =
-                            "MSG "
-                                    + line.split(" ", -1)[2]
-                                    + " 1 9\r\n{\"seq\":"
-                                    + ++published
-                                    + "}\r\n";
+                            "MSG %s 1 %s\r\n%s\r\n"
+                                    .formatted(line.split(" ", -1)[2], json.length(), json);
                     client.getOutputStream().write(answer.repeat(2).getBytes(UTF_8));
                 }
             }
