@@ -3,6 +3,7 @@ package dev.ordeal.systems.nats;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.Downloaded;
+import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -14,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// NATS with JetStream, from Debian's packages. One stream is replicated on all nodes.
-public final class Nats extends DescribedSystem implements Leadership, Downloaded, SelfContained {
+public final class Nats extends DescribedSystem
+        implements Leadership, Downloaded, Explorable, SelfContained {
     private static final String DIRECT_READS = "direct-reads";
 
     /// The greatest number of replicas in NATS.
@@ -79,6 +82,12 @@ public final class Nats extends DescribedSystem implements Leadership, Downloade
                 ? Optional.empty()
                 : Optional.of(
                         "NATS documents that it syncs acknowledged messages to disk only every two minutes; before version 2.10 this cannot be changed");
+    }
+
+    /// NATS asserts that no write to its Raft log fails, so an `EIO` from us would count as its violation.
+    @Override
+    public Map<String, Boolean> tolerates() {
+        return Map.of("fail", false);
     }
 
     @Override
