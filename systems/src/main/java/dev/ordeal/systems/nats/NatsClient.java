@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A leader answers reads without asking the others, and so does a deposed one. So a read first publishes a message, the barrier, and
 /// counts only if a replica that has the barrier bears it out.
-
 final class NatsClient extends NodeSocket implements Client {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String STREAM = "ordeal";
