@@ -9,6 +9,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
@@ -213,6 +215,17 @@ final class MachineIT {
                 (stat -c '%X %Y %Z' $files; stat -L -c '%X %Y %Z' $files) | sort -u
                 """;
         assertThat(run(script, 1)).containsExactly("1800000000 1800000000 1800000000");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2020-01-01T00:00:00Z", "2030-01-01T00:00:00Z"})
+    void aFileOfTheHostKeepsItsTime(Instant time) throws IOException, InterruptedException {
+        Path file = Files.createDirectories(folder.resolve("run-1")).resolve("module.py");
+        Files.setLastModifiedTime(Files.createFile(file), FileTime.from(time));
+
+        String seconds = String.valueOf(time.getEpochSecond());
+        assertThat(run("stat -c %Y " + file + "; date +%s -r " + file, 1))
+                .containsExactly(seconds, seconds);
     }
 
     /// Real file systems use the inodes of deleted files again, if no other process is faster.

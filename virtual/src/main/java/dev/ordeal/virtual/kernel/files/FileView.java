@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What files look like on a simulated machine: their times are virtual, the numbers of their inodes and the order of names in a directory
+/// What files look like on a simulated machine: the times of its own files are virtual, the numbers of their inodes and the order of names in a directory
 /// the same in each run. Processes that follow each other on the machine share it.
 final class FileView {
 
@@ -78,7 +78,7 @@ final class FileView {
         byte[] bytes = STATUS.bytes(Stat.SIZE);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Inode inode = new Inode(status.getLong(Stat.ST_DEV), status.getLong(Stat.ST_INO));
-        Times at = times(process, inode, origin, nanos(status, Stat.ST_MTIM));
+        Times at = times(inode, origin, nanos(status, Stat.ST_MTIM));
         status.putLong(Stat.ST_DEV, 1).putLong(Stat.ST_INO, number(inode, origin));
         if (origin.isSimulated || isInImage(process)) {
             int mode = status.getInt(Stat.ST_MODE);
@@ -111,7 +111,7 @@ final class FileView {
         byte[] bytes = STATUS.bytes(Statx.SIZE);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Inode inode = HostFiles.inode(file);
-        Times at = times(process, inode, origin, nanos(status, Statx.STX_MTIME));
+        Times at = times(inode, origin, nanos(status, Statx.STX_MTIME));
         status.putLong(Statx.STX_INO, number(inode, origin)).putLong(Statx.STX_MNT_ID, 1);
         status.putInt(Statx.STX_DEV_MAJOR, 0).putInt(Statx.STX_DEV_MINOR, 1);
         if (origin.isSimulated || isInImage(process)) {
@@ -165,16 +165,11 @@ final class FileView {
                 .putInt(at + Timespec.TV_NSEC, (int) (nanos % 1_000_000_000L));
     }
 
-    private Times times(LinuxProcess process, Inode inode, Origin origin, long real) {
-        Times known = times.get(inode);
-        if (known == null) {
-            // The times in an image are the same everywhere, and its caches are valid only with
-            // them.
-            long shown = isInImage(process) ? real : Math.min(real, origin.usual);
-            long time = origin.isSimulated ? origin.usual : shown;
-            known = new Times(time, time);
-        }
-        return known;
+    /// A file from outside of the simulation keeps its real time, even if that is ahead of the virtual clock: caches such as Python's
+    /// bytecode are valid only with the exact time of their source.
+    private Times times(Inode inode, Origin origin, long real) {
+        long unchanged = origin.isSimulated ? origin.usual : real;
+        return times.getOrDefault(inode, new Times(unchanged, unchanged));
     }
 
     private int number(Inode inode, Origin origin) {
