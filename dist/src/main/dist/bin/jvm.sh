@@ -61,23 +61,40 @@ END
 # train_runs CLASS-PATH ARCHIVE: a second archive beside that one, with what plans, judges and reports a run in virtual time.
 train_runs() { train "$1" "$2.runs" -Dordeal.training.runs=true; }
 
+# overridden OPTION: whether the user's options, in $asked, set this -XX option too, or conflict with it.
+overridden() {
+  flag=${1#-XX:}
+  flag=${flag#[+-]}
+  flag=${flag%%=*}
+  case $flag in
+    # The JVM refuses two collectors. A file of options may choose one, too.
+    Use*GC)
+      for collector in Serial Parallel G1 Z Shenandoah Epsilon; do
+        case $asked in *-XX:+Use"$collector"GC*) return 0 ;; esac
+      done
+      case " $asked" in *-XX:+AggressiveHeap* | *-XX:Flags=* | *-XX:VMOptionsFile=* | *' @'*) return 0 ;; esac ;;
+    TieredStopAtLevel)
+      case $asked in *-XX:-TieredCompilation* | *-XX:CompilationMode=*) return 0 ;; esac ;;
+  esac
+  case $asked in *-XX:"$flag"=* | *-XX:[+-]"$flag"*) return 0 ;; esac
+  return 1
+}
+
 # start CLASS-PATH ARCHIVE ARGUMENT…: becomes the command line.
 start() {
   class_path=$1 classes=$2
   shift 2
   asked="${ORDEAL_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
-  # Simulations drop what they make right away, on every core: the collector that has the least to do with each reference. Two
-  # that are asked for are an error to the JVM, so whoever asks for one gets that. The compiler inlines and unrolls less: it takes
-  # half of the first minute otherwise. In other commands it begins later, because it would take half of a short one.
+  # Simulations drop what they make right away, on every core: the collector that has the least to do with each reference.
+  # The compiler inlines and unrolls less: it takes half of the first minute otherwise. In other commands it begins later, because
+  # it would take half of a short one.
   tuning='-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=20000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=600000'
-  case "${1:-} ${2:-}|$asked" in
-    *'|'*-XX:*GC*) ;;
-    'sim '* | 'shrink '* | 'nightly '* | 'planted-bugs '* | 'scoreboard '* | 'bench sim|'*)
+  case "${1:-} ${2:-}" in
+    'sim '* | 'shrink '* | 'nightly '* | 'planted-bugs '* | 'scoreboard '* | 'bench sim')
       tuning='-XX:+UseParallelGC -XX:InlineSmallCode=1000 -XX:LoopUnrollLimit=20' ;;
   esac
   # A run in virtual time happens in another JVM. This one only plans it and judges a short history, which the second compiler never repays.
-  case "$* |$asked" in
-    *'|'*-XX:*) ;;
+  case "$* " in
     'explore '* | 'bench virtual '* | 'run '*--cluster[\ =]virtual\ * | 'run '*--cluster[\ =]*jvm\ *)
       tuning='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
       if [ -s "$classes.runs" ]; then classes=$classes.runs; fi ;;
@@ -85,6 +102,8 @@ start() {
   # Huge pages, where Linux gives them to whoever asks.
   { read -r pages < /sys/kernel/mm/transparent_hugepage/enabled; } 2> /dev/null || pages='[never]'
   case $pages in *'[never]'*) ;; *) tuning="$tuning -XX:+UseTransparentHugePages" ;; esac
+  defaults=$tuning tuning=''
+  for option in $defaults; do overridden "$option" || tuning="$tuning $option"; done
   # The command in messages: only the name, if the PATH contains it.
   case ":$PATH:" in *":${0%/*}:"*) program=${0##*/} ;; *) program=$0 ;; esac
   set -- -cp "$class_path" -Dordeal.home="$home" -Dordeal.program="$program" -Dlogback.configurationFile=logback-ordeal.xml dev.ordeal.workloads.cli.Ordeal "$@"

@@ -92,6 +92,37 @@ final class LauncherIT {
         assertThat(check(zip, Path.of("/dev/null"), "")).as("without a cache").contains("VALID");
     }
 
+    @Test
+    void userOptionsReplaceOnlyTheTuningThatTheyConflictWith() throws IOException {
+        assertThat(jvmFlags("explore", "ORDEAL_JAVA_OPTS", "-XX:MaxRAMPercentage=50"))
+                .contains("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+        assertThat(jvmFlags("sim", "ORDEAL_JAVA_OPTS", "-XX:ParallelGCThreads=1"))
+                .contains("-XX:+UseParallelGC", "-XX:InlineSmallCode=1000");
+        assertThat(jvmFlags("explore", "ORDEAL_JAVA_OPTS", "-XX:+UseG1GC"))
+                .contains("-XX:TieredStopAtLevel=1", "-XX:+UseG1GC")
+                .doesNotContain("UseSerialGC");
+        assertThat(jvmFlags("explore", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=4"))
+                .contains("-XX:+UseSerialGC")
+                .doesNotContain("TieredStopAtLevel=1");
+    }
+
+    /// The flags of the JVM that the launcher starts for a command, if this variable has these options.
+    private static String jvmFlags(String command, String variable, String options)
+            throws IOException {
+        String script =
+                """
+                home=. jdk=$1 jdk_version=21 jdk_full=21
+                ORDEAL_JAVA_OPTS="$ORDEAL_JAVA_OPTS -XX:+PrintCommandLineFlags -version"
+                . "$0" && start . none "$2"
+                """;
+        String jvmScript = Path.of("..").resolve(BIN).resolve("jvm.sh").toString();
+        String jdk = System.getProperty("java.home");
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", script, jvmScript, jdk, command);
+        shell.environment().remove("ORDEAL_JAVA_OPTS");
+        shell.environment().put(variable, options);
+        return Command.run(shell).said();
+    }
+
     private String check(Path zip, Path cache, String options) throws IOException {
         Path history =
                 Files.writeString(
