@@ -6,7 +6,6 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.campaign.Campaign;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.run.Runner;
 import dev.ordeal.workloads.session.Attempt;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
@@ -52,7 +51,7 @@ public record Tries(NodeOptions nodes, List<String> ignored) implements Serializ
             return Observation.of(attempt(scenario));
         } catch (ClusterException e) {
             Observation failed = Observation.failed(Failure.inOneLine(e));
-            return Runner.isUnanswered(failed.sentence()) && mayBeTooSlow(scenario)
+            return Failure.isUnanswered(e) && mayBeTooSlow(scenario)
                     ? failed.as(ExitCode.UNDECIDED, Observation.TOO_SLOW)
                     : failed;
         }

@@ -55,9 +55,6 @@ import org.jspecify.annotations.Nullable;
 /// limit, and the record shows this. If a node does not start again, the record ends there. The run fails only if the cluster never
 /// worked, or if the environment is broken.
 public final class Runner {
-    private static final String UNANSWERED = "the cluster started but did not answer ";
-    private static final String TIMED_OUT = " s (--start-timeout): ";
-
     private static final long MILLI = 1_000_000L;
     private static final long SECOND = 1_000 * MILLI;
 
@@ -275,20 +272,18 @@ public final class Runner {
                 .thenAccept(opened -> requireAnswer(opened, "the opening operations"));
     }
 
-    /// Whether a run has failed because its nodes lived, but answered no operation in time. Only these words leave a simulation.
-    public static boolean isUnanswered(String failure) {
-        return failure.startsWith(UNANSWERED) && failure.contains(TIMED_OUT);
-    }
-
     private void requireAnswer(boolean answered, String what) {
-        if (!answered) {
-            NemesisEvent.NodeFailed ended = endedAtStart;
-            String why =
-                    ended == null
-                            ? " within " + startTimeout.toSeconds() + TIMED_OUT
-                            : ": " + ended.sentence() + "; ";
-            throw new RunException(UNANSWERED + what + why + clients.failures());
+        if (answered) {
+            return;
         }
+        String problem = "the cluster started but did not answer " + what;
+        if (endedAtStart != null) {
+            throw new RunException(
+                    "%s: %s; %s".formatted(problem, endedAtStart.sentence(), clients.failures()));
+        }
+        throw new RunException.Unanswered(
+                "%s within %s s (--start-timeout): %s"
+                        .formatted(problem, startTimeout.toSeconds(), clients.failures()));
     }
 
     private CompletableFuture<Void> answer() {

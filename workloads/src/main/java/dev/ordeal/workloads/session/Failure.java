@@ -66,6 +66,12 @@ public final class Failure {
                 || cause instanceof FileSystemException;
     }
 
+    /// Whether this failure or one of its causes is a [RunException.Unanswered].
+    public static boolean isUnanswered(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof RunException.Unanswered || (cause != null && isUnanswered(cause));
+    }
+
     private static String reason(FileSystemException failure) {
         return switch (failure) {
             case NoSuchFileException missing -> "no such file or directory";

@@ -30,6 +30,9 @@ final class InsideRun {
     /// Why the run failed; missing if it did not.
     static final String FAILURE = "failure.txt";
 
+    /// An empty file that exists if the failure was [that the cluster never answered][Failure#isUnanswered].
+    static final String UNANSWERED = "unanswered";
+
     /// Begins a line of the standard output with the virtual time in nanoseconds, and the state of the run in words.
     static final String PROGRESS = "ordeal-progress ";
 
@@ -42,6 +45,9 @@ final class InsideRun {
         } catch (RuntimeException e) {
             e.printStackTrace();
             Files.writeString(FOLDER.resolve(FAILURE), Failure.inOneLine(e));
+            if (Failure.isUnanswered(e)) {
+                Files.writeString(FOLDER.resolve(UNANSWERED), "");
+            }
         }
         // Libraries of clients leave threads and shutdown hooks behind.
         Runtime.getRuntime().halt(0);

@@ -11,6 +11,7 @@ import dev.ordeal.virtual.agent.ChildJvm;
 import dev.ordeal.virtual.agent.Debugger;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.RunException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -237,7 +238,9 @@ final class SimulatedJvm implements AutoCloseable {
                 String nodes = run.resolve(InsideRun.NODES).toString();
                 String moved = directory == null ? InsideRun.NODES : directory.nodes().toString();
                 String why = Files.readString(failure).replace(nodes, moved);
-                throw new ClusterException(why);
+                throw Files.exists(run.resolve(InsideRun.UNANSWERED))
+                        ? new ClusterException(why, new RunException.Unanswered(why))
+                        : new ClusterException(why);
             }
             return outcome;
         } catch (IOException e) {
