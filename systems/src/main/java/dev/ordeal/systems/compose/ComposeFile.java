@@ -141,6 +141,11 @@ public final class ComposeFile {
         return written.contains(name);
     }
 
+    /// The names of all services, also of those that do not run.
+    public Set<String> serviceNames() {
+        return Collections.unmodifiableSet(written);
+    }
+
     /// Whether it runs once, before others, as a migration does. It is no node then.
     public boolean isJob(ComposeService service) {
         return conditionsOn(service).contains(Condition.SERVICE_COMPLETED_SUCCESSFULLY);

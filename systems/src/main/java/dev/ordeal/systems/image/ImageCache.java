@@ -3,10 +3,14 @@ package dev.ordeal.systems.image;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.systems.fetch.Fetched;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -18,11 +22,44 @@ import java.util.Optional;
 /// - `configs/ID`: the [ImageConfig] of an image whose layers are there
 /// - `roots/KEY`: an [UnpackedImage], made of hard links to the layers' files
 /// - `names/DIGEST`: what a name meant when it was last looked up
+/// - `partial`: unfinished work, guarded by `partial.lock`
 record ImageCache(Path directory) {
     static final ObjectMapper JSON = new ObjectMapper();
 
     interface Filling {
         void into(Path emptyDirectory) throws IOException;
+    }
+
+    interface Update {
+        void run() throws IOException;
+    }
+
+    /// Runs code that writes to the cache, under a lock that all writing processes share. If no other process holds that lock, the files in
+    /// `partial` are those of killed processes, and are deleted first. Only one thread of a JVM may call this at a time.
+    void update(Update update) throws IOException {
+        Path lockFile = Files.createDirectories(directory).resolve("partial.lock");
+        try (FileChannel channel =
+                FileChannel.open(
+                        lockFile,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE)) {
+            try (FileLock exclusive = channel.tryLock()) {
+                if (exclusive != null) {
+                    deleteLeftovers();
+                }
+            }
+            channel.lock(0, Long.MAX_VALUE, true); // Released with the channel.
+            update.run();
+        }
+    }
+
+    private void deleteLeftovers() {
+        try {
+            Fetched.delete(directory.resolve("partial"));
+        } catch (IOException | UncheckedIOException e) {
+            // They may be another user's, and only take up space.
+        }
     }
 
     Path layer(String digest) throws IOException {

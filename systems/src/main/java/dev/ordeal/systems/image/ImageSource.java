@@ -2,6 +2,7 @@ package dev.ordeal.systems.image;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -14,11 +15,20 @@ public record ImageSource(String name, String service, @Nullable Build build) {
     public record Build(Path context, Path dockerfile, List<String> options) {}
 
     /// Whether the image would have this tag.
-    boolean isTagged(String tag) {
+    ///
+    /// @param services all of the compose file: if `admin-api` is among them, `shop-admin-api` is not the image of `api`
+    boolean isTagged(String tag, Set<String> services) {
         if (name.isEmpty()) {
-            return tag.matches("(?i).+[-_]" + Pattern.quote(service) + ":latest");
+            return isNamedAfter(service, tag)
+                    && services.stream()
+                            .noneMatch(other ->
+                                    other.length() > service.length() && isNamedAfter(other, tag));
         }
         return usual(name).equals(usual(tag));
+    }
+
+    private static boolean isNamedAfter(String service, String tag) {
+        return tag.matches("(?i).+[-_]" + Pattern.quote(service) + ":latest");
     }
 
     /// Without the parts that tools add or leave out.

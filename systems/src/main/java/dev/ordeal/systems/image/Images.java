@@ -25,13 +25,20 @@ public final class Images {
 
     private final ImageCache cache;
     private final List<Path> archives;
+    private final Set<String> services;
 
     /// The ids of what an engine has given, by [ImageSource#key].
     private final Map<String, String> fetched = new HashMap<>();
 
     public Images(Path cache, List<Path> archives) {
+        this(cache, archives, Set.of());
+    }
+
+    /// @param services the names in the compose file, also of services that do not run
+    public Images(Path cache, List<Path> archives, Set<String> services) {
         this.cache = new ImageCache(cache);
         this.archives = List.copyOf(archives);
+        this.services = Set.copyOf(services);
     }
 
     public static Path userCache() {
@@ -43,7 +50,7 @@ public final class Images {
         synchronized (PREPARED) {
             String request = cache + name(source, mountPoints);
             if (!PREPARED.contains(request)) {
-                unpack(source, mountPoints, notes);
+                cache.update(() -> unpack(source, mountPoints, notes));
                 PREPARED.add(request);
             }
         }
@@ -83,7 +90,7 @@ public final class Images {
         for (Path archive : archives) {
             for (Saved image : contents(archive, notes)) {
                 image.tags().stream()
-                        .filter(source::isTagged)
+                        .filter(tag -> source.isTagged(tag, services))
                         .forEach(tag ->
                                 tagsById.computeIfAbsent(tag.length(), length -> new TreeMap<>())
                                         .put(image.id(), tag));
@@ -94,7 +101,22 @@ public final class Images {
             throw new IOException(
                     "it may be " + String.join(" or ", best.values()) + ": save only one of them");
         }
+        best.values().forEach(tag -> noteUnverified(source, tag, notes));
         return best.keySet().stream().findFirst();
+    }
+
+    /// A saved image is chosen by its tag alone, so it may not be what the compose file asks for.
+    private static void noteUnverified(ImageSource source, String tag, Consumer<String> notes) {
+        if (source.build() != null) {
+            notes.accept(
+                    "%s is not built, because compose.images has %s: later changes in %s are not tested"
+                            .formatted(source.service(), tag, source.build().context()));
+        }
+        if (source.name().contains("@")) {
+            notes.accept(
+                    "%s runs %s from compose.images, chosen by its tag: the digest of %s was not compared"
+                            .formatted(source.service(), tag, source.name()));
+        }
     }
 
     private List<Saved> contents(Path archive, Consumer<String> notes) throws IOException {

@@ -1,6 +1,7 @@
 package dev.ordeal.systems.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.airlift.compress.MalformedInputException;
 import io.airlift.compress.zstd.ZstdInputStream;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -41,6 +42,11 @@ final class SavedImages {
             try (TarFile archive = new TarFile(plain)) {
                 return new SavedImages(archive, cache).all();
             }
+        } catch (MalformedInputException e) {
+            throw new IOException(
+                    "%s cannot be unpacked: its zstd data is damaged, or has a window above 8 MiB (zstd --long) or skippable frames (zstd:chunked), which are not supported. Save it uncompressed or with gzip, or load it into Docker and leave it out of compose.images"
+                            .formatted(file),
+                    e);
         } catch (IOException e) {
             throw new IOException(
                     "%s cannot be unpacked (%s): write it with  docker save -o FILE IMAGE…"

@@ -27,7 +27,7 @@ public final class ComposedServices {
                 .forEach((name, directories) ->
                         file.named(name)
                                 .ifPresent(service -> directories.forEach(service::addVolume)));
-        Images store = new Images(Images.userCache(), section.images());
+        Images store = new Images(Images.userCache(), section.images(), file.serviceNames());
         file.services()
                 .forEach(service -> images.put(service, new ServiceImage(file, service, store)));
         check(section.keys());

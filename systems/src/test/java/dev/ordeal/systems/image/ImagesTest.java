@@ -7,12 +7,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.nemesis.system.Container.Owner;
 import dev.ordeal.systems.fetch.Fetched;
 import dev.ordeal.systems.image.UnpackedImage.MountPoint;
+import io.airlift.compress.zstd.ZstdOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -110,9 +115,52 @@ final class ImagesTest {
 
     @Test
     void anImageThatComposeBuiltIsFoundByItsService() {
-        assertThat(List.of("shop-api:latest", "shop_api:latest", "shop-api:2", "shop-rapi:latest"))
-                .filteredOn(new ImageSource("", "api", null)::isTagged)
+        assertThat(
+                        List.of(
+                                "shop-api:latest",
+                                "shop_api:latest",
+                                "shop-api:2",
+                                "shop-rapi:latest",
+                                "shop-admin-api:latest"))
+                .filteredOn(tag ->
+                        new ImageSource("", "api", null).isTagged(tag, Set.of("api", "admin-api")))
                 .containsExactly("shop-api:latest", "shop_api:latest");
+    }
+
+    @Test
+    void aSavedImageSaysThatItWasNeitherBuiltNorCompared() throws IOException {
+        Images images = new Images(folder.resolve("cache"), List.of(save("file=text")));
+        var build = new ImageSource.Build(folder, folder.resolve("Dockerfile"), List.of());
+        List<String> notes = new ArrayList<>();
+
+        images.prepare(APP, List.of(), notes::add);
+        images.prepare(new ImageSource("app", "api", build), List.of(), notes::add);
+        images.prepare(new ImageSource("app@sha256:00", "api", null), List.of(), notes::add);
+
+        assertThat(notes).hasSize(3);
+        assertThat(notes.get(1)).endsWith("later changes in " + folder + " are not tested");
+        assertThat(notes.get(2)).endsWith("the digest of app@sha256:00 was not compared");
+    }
+
+    @Test
+    void unsupportedZstdIsExplained() throws IOException {
+        Path packed = folder.resolve("images.tar.zst");
+        try (OutputStream out = new ZstdOutputStream(Files.newOutputStream(packed))) {
+            Files.copy(save("file=text"), out);
+        }
+        byte[] skippableFrame = HexFormat.of().parseHex("502a4d180400000000000000");
+        Files.write(packed, skippableFrame, StandardOpenOption.APPEND);
+
+        assertThatThrownBy(() -> unpack(packed))
+                .hasMessageContainingAll("images.tar.zst", "skippable frames", "gzip");
+    }
+
+    @Test
+    void filesOfAKilledUnpackingAreDeleted() throws IOException {
+        Files.createFile(Files.createDirectories(folder.resolve("cache/partial/1")).resolve("0"));
+
+        assertThat(unpack(save("file=text")).root().resolve("file")).hasContent("text");
+        assertThat(folder.resolve("cache/partial")).isEmptyDirectory();
     }
 
     @Test
