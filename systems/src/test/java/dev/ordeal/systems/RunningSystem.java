@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.fetch.Needed;
@@ -99,6 +100,10 @@ public final class RunningSystem implements AutoCloseable {
         for (Operation operation : List.of(operations)) {
             var unused = seen(node, operation);
         }
+    }
+
+    public Address clientAddress(String node) {
+        return cluster.placement(new NodeId(node)).address(TestedSystem.CLIENT);
     }
 
     public void strike(Injection injection) {

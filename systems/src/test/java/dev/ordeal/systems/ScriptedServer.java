@@ -12,8 +12,19 @@ import java.net.Socket;
 public final class ScriptedServer implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
     private final byte[] answer;
+    private final boolean closes;
 
     public ScriptedServer(String answer) throws IOException {
+        this(answer, false);
+    }
+
+    /// A server that closes its side of the connection after the answer.
+    public static ScriptedServer closingAfter(String answer) throws IOException {
+        return new ScriptedServer(answer, true);
+    }
+
+    private ScriptedServer(String answer, boolean closes) throws IOException {
+        this.closes = closes;
         this.answer = answer.getBytes(UTF_8);
         Thread.startVirtualThread(() -> {
             while (!server.isClosed()) {
@@ -30,6 +41,9 @@ public final class ScriptedServer implements AutoCloseable {
     private void serve(Socket client) {
         try (client) {
             client.getOutputStream().write(answer);
+            if (closes) {
+                client.shutdownOutput();
+            }
             while (client.getInputStream().read() >= 0) {
                 // It reads until the client gives up.
             }

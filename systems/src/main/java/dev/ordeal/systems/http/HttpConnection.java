@@ -96,10 +96,11 @@ final class HttpConnection implements AutoCloseable {
         return response;
     }
 
-    /// Whether the server has left this idle connection open. A request on a closed one would have an unknown outcome.
+    /// Whether the server has left this idle connection open and silent. A request on a closed one would have an unknown outcome, and
+    /// spare bytes would be taken for its response.
     boolean isStillOpen() {
         try {
-            return channel.read(ByteBuffer.allocate(1)) == 0;
+            return in.available() == 0 && channel.read(ByteBuffer.allocate(1)) == 0;
         } catch (IOException e) {
             return false;
         }
@@ -196,7 +197,12 @@ final class HttpConnection implements AutoCloseable {
             if (hasMoreChunks || isEmpty) {
                 bytesLeft = 0;
             }
-            isLast |= bytesLeft == UNTIL_CLOSED;
+            isLast |= isCloseDelimited();
+        }
+
+        /// Whether the body has no length, and ends with the connection.
+        boolean isCloseDelimited() {
+            return bytesLeft == UNTIL_CLOSED;
         }
 
         private void header(String line) throws IOException {

@@ -19,7 +19,10 @@ public final class HttpSession implements AutoCloseable {
     public record Request(String method, String path, Map<String, String> headers, String body) {}
 
     /// A response. The names of its headers ignore case.
-    public record Response(int status, Map<String, String> headers, String body) {}
+    ///
+    /// @param isCloseDelimited whether the body had no length, so that a crash of the server looks like its end
+    public record Response(
+            int status, Map<String, String> headers, String body, boolean isCloseDelimited) {}
 
     public HttpSession(Address server) {
         this.server = server;
@@ -46,7 +49,10 @@ public final class HttpSession implements AutoCloseable {
                 close();
             }
             return new Response(
-                    response.status, response.headers, new String(body, StandardCharsets.UTF_8));
+                    response.status,
+                    response.headers,
+                    new String(body, StandardCharsets.UTF_8),
+                    response.isCloseDelimited());
         } catch (IOException e) {
             close();
             throw e;

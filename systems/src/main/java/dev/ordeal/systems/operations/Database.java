@@ -57,6 +57,8 @@ public record Database(Driver driver, String name, String user, String password)
                             Map.of(
                                     "connectTimeout",
                                     "5000",
+                                    "allowMultiQueries",
+                                    "true",
                                     "allowPublicKeyRetrieval",
                                     "true",
                                     "database",

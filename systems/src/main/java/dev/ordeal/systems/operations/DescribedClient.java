@@ -121,16 +121,17 @@ public final class DescribedClient implements Client {
 
     private Completion execute(SqlCall statements, Variables variables, long deadline)
             throws IOException {
+        Database login = Objects.requireNonNull(database);
         Connection connection = sql;
-        if (connection == null) {
-            try {
-                connection = Objects.requireNonNull(database).connect(server);
-            } catch (SQLException e) {
-                return new Completion.Failed("no connection: " + e.getMessage());
+        try {
+            if (connection == null || connection.isClosed()) {
+                connection = login.connect(server);
+                sql = connection;
             }
-            sql = connection;
+        } catch (SQLException e) {
+            return new Completion.Failed("no connection: " + e.getMessage());
         }
-        return statements.execute(connection, variables, deadline);
+        return new Transaction(statements, connection, login.driver(), variables).run(deadline);
     }
 
     @Override

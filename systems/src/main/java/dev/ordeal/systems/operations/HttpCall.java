@@ -11,9 +11,11 @@ import java.net.ConnectException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// An operation as an HTTP request.
@@ -29,6 +31,8 @@ public record HttpCall(
         implements Call {
     private static final String CONTENT_TYPE = "Content-Type";
     private static final int MOST_QUOTED = 200;
+    private static final Pattern COMPRESSION = Pattern.compile("(?i)gzip|deflate|br|zstd|compress");
+    private static final Pattern BEGINS_AS_JSON = Pattern.compile("\\s*(\\{\\s*([\"}]|$)|[\\[\"])");
 
     /// Where a response has what.
     ///
@@ -50,6 +54,10 @@ public record HttpCall(
         } catch (ConnectException e) {
             return new Completion.Failed(String.valueOf(e.getMessage()));
         }
+        Optional<String> problem = whyUnreliable(response);
+        if (problem.isPresent()) {
+            return new Completion.Unknown(problem.get());
+        }
         return switch (statuses.of(response).orElse(null)) {
             case OK -> result(response, variables);
             case ABSENT -> Completion.saw(null);
@@ -59,10 +67,42 @@ public record HttpCall(
         };
     }
 
+    /// Why the body cannot be trusted; empty if it can, or if the outcome does not depend on it.
+    private Optional<String> whyUnreliable(HttpSession.Response response) {
+        boolean decidesOutcome = statuses.dependsOnMissingText(response);
+        if (!decidesOutcome && !statuses.of(response).equals(Optional.of(Statuses.Meaning.OK))) {
+            return Optional.empty();
+        }
+        String encoding = response.headers().getOrDefault("Content-Encoding", "");
+        if (!response.body().isEmpty() && COMPRESSION.matcher(encoding).find()) {
+            return Optional.of(
+                    "HTTP %s has a body in %s, which is not decoded"
+                            .formatted(response.status(), encoding));
+        }
+        boolean mayBeCutOff =
+                response.isCloseDelimited()
+                        && (decidesOutcome || BEGINS_AS_JSON.matcher(response.body()).lookingAt())
+                        && !isCompleteJson(response.body());
+        return mayBeCutOff
+                ? Optional.of(
+                        "the response has no Content-Length, and may be cut off: "
+                                + quoted(response))
+                : Optional.empty();
+    }
+
+    private static boolean isCompleteJson(String body) {
+        try {
+            return !Variables.JSON.readTree(body).isMissingNode();
+        } catch (JsonProcessingException e) {
+            return false;
+        }
+    }
+
     private HttpSession.Request request(Variables variables) {
         Map<String, String> filled = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.forEach((name, text) -> filled.put(name, variables.fill(text, HttpCall::inHeader)));
-        if (!body.isTextual() || body.asText().matches("(?s)\\s*(\\{\\s*[\"}]|[\\[\"]).*")) {
+        filled.putIfAbsent("Accept-Encoding", "identity");
+        if (!body.isTextual() || BEGINS_AS_JSON.matcher(body.asText()).lookingAt()) {
             filled.putIfAbsent(CONTENT_TYPE, "application/json");
         } else if (!body.asText().isEmpty()) {
             filled.putIfAbsent(CONTENT_TYPE, "text/plain; charset=utf-8");

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.operations;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -10,21 +11,39 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// What a statement has returned, in the values of a history.
-record Rows(List<String> columns, List<List<@Nullable Object>> rows) {
+///
+/// @param parameters the first row, as later statements get it; all null if there is none
+record Rows(
+        List<String> columns,
+        List<List<@Nullable Object>> rows,
+        Map<String, @Nullable Object> parameters) {
+    /// An array as the driver has it, and as JSON has it.
+    record SqlArray(Array array, @JsonValue @Nullable Object elements) {}
+
     static Rows read(ResultSet result) throws SQLException {
         List<String> columns = new ArrayList<>();
         for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
             columns.add(result.getMetaData().getColumnLabel(column));
         }
         List<List<@Nullable Object>> rows = new ArrayList<>();
+        Map<String, @Nullable Object> parameters = new LinkedHashMap<>();
+        columns.forEach(name -> parameters.put(name, null));
         while (result.next()) {
             List<@Nullable Object> row = new ArrayList<>();
             for (int column = 1; column <= columns.size(); column++) {
-                row.add(value(result, column));
+                Object value = value(result, column);
+                row.add(value);
+                if (rows.isEmpty()) {
+                    parameters.put(
+                            columns.get(column - 1),
+                            value instanceof List
+                                    ? new SqlArray(result.getArray(column), value)
+                                    : value);
+                }
             }
             rows.add(row);
         }
-        return new Rows(columns, rows);
+        return new Rows(columns, rows, parameters);
     }
 
     private static @Nullable Object value(ResultSet result, int column) throws SQLException {
@@ -39,12 +58,6 @@ record Rows(List<String> columns, List<List<@Nullable Object>> rows) {
 
     boolean isEmpty() {
         return rows.isEmpty();
-    }
-
-    void firstInto(Variables variables) {
-        for (int column = 0; column < columns.size(); column++) {
-            variables.put(columns.get(column), isEmpty() ? null : rows.getFirst().get(column));
-        }
     }
 
     @Nullable Object as(SqlCall.Shape shape) {

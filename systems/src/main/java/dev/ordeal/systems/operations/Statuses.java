@@ -31,8 +31,12 @@ public record Statuses(List<Rule> rules) {
                     : Optional.empty();
         }
 
+        private boolean hasStatus(int code) {
+            return Integer.toString(code).startsWith(status.replace("x", ""));
+        }
+
         private boolean matches(HttpSession.Response response) {
-            return Integer.toString(response.status()).startsWith(status.replace("x", ""))
+            return hasStatus(response.status())
                     && (text.isEmpty() || compact(response.body()).contains(text));
         }
 
@@ -47,6 +51,15 @@ public record Statuses(List<Rule> rules) {
         private static String compact(String text) {
             return text.replaceAll("\\s", "");
         }
+    }
+
+    /// Whether a text that the body lacks would give the response another meaning, and no text that it has decides.
+    boolean dependsOnMissingText(HttpSession.Response response) {
+        List<Rule> byText =
+                rules.stream()
+                        .filter(rule -> !rule.text.isEmpty() && rule.hasStatus(response.status()))
+                        .toList();
+        return !byText.isEmpty() && byText.stream().noneMatch(rule -> rule.matches(response));
     }
 
     Optional<Meaning> of(HttpSession.Response response) {

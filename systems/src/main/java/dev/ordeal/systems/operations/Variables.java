@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.http.JsonApi;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +42,7 @@ public final class Variables {
     private final Map<String, @Nullable Object> values = new HashMap<>();
 
     private final Set<String> ofOperation;
+    private final boolean areOfSetup;
 
     Variables(Operation operation) {
         values.put("key", operation.key());
@@ -52,6 +54,11 @@ public final class Variables {
             values.put(OwnLoad.VALUE, operation.replacement());
         }
         ofOperation = Set.copyOf(values.keySet());
+        areOfSetup = operation.f().equals(TestedSystem.SETUP);
+    }
+
+    boolean areOfSetup() {
+        return areOfSetup;
     }
 
     /// The names of the placeholders in a text.
@@ -133,12 +140,17 @@ public final class Variables {
         return Long.valueOf(digits.group());
     }
 
-    /// Absent is empty, and lists and maps are JSON.
+    /// Absent is empty, whole numbers have no exponent, and lists and maps are JSON.
     static String text(@Nullable Object value) {
         return switch (value) {
             case null -> "";
             case String text -> text;
-            default -> JSON.valueToTree(value).toString();
+            default -> {
+                JsonNode json = JSON.valueToTree(value);
+                yield json.canConvertToLong() && json.canConvertToExactIntegral()
+                        ? Long.toString(json.longValue())
+                        : json.toString();
+            }
         };
     }
 }

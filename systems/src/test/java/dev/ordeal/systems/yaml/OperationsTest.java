@@ -186,6 +186,9 @@ final class OperationsTest {
         assertThat(invoke(register, Operation.write("k1", "5"), "200 {}"))
                 .isEqualTo(Completion.done());
         assertThat(invoke(register, read, "200 5")).isEqualTo(Completion.saw("5"));
+        assertThat(invoke(register, read, "200 100.0")).isEqualTo(Completion.saw("100"));
+        assertThat(invoke(register, Operation.read("bank1"), "200 {\"a\": 100.00}"))
+                .isEqualTo(Completion.saw(Map.of("a", 100L)));
         assertThat(invoke(register, read, "404")).isEqualTo(Completion.saw(null));
         assertThat(invoke(register, read, "200")).isInstanceOf(Completion.Unknown.class);
         assertThatThrownBy(() -> invoke(register, read, "200 {\"v\": 5}"))
