@@ -2,13 +2,32 @@ package dev.ordeal.nemesis.system;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A program of the user that judges a run. It gets the path of the history as its last argument, and answers with its exit code and
 /// the last line that it prints.
 ///
 /// @param name as in the verdict
 /// @param folder in which it runs
-public record CheckProgram(String name, List<String> command, Path folder) {
+/// @param oldForm null if no client program gives the answers
+public record CheckProgram(
+        String name, List<String> command, Path folder, @Nullable OldForm oldForm) {
+    /// Up to release e6e91d45, the history had each object that a client program answered as a text with its JSON. A check that crashes
+    /// may have been written for that form.
+    ///
+    /// @param describedOperations those whose answers do not come from the client program
+    /// @param newerKeys the keys of the description that did not exist in that release
+    public record OldForm(List<String> describedOperations, List<String> newerKeys) {
+        public OldForm {
+            describedOperations = List.copyOf(describedOperations);
+            newerKeys = List.copyOf(newerKeys);
+        }
+    }
+
+    public CheckProgram(String name, List<String> command, Path folder) {
+        this(name, command, folder, null);
+    }
+
     public CheckProgram {
         command = List.copyOf(command);
     }

@@ -221,7 +221,10 @@ final class Description {
                                                         .formatted(check));
                                     }
                                     return new CheckProgram(
-                                            check, Template.program(map.texts(check)), here);
+                                            check,
+                                            Template.program(map.texts(check)),
+                                            here,
+                                            OldChecks.form(all, load).orElse(null));
                                 })
                         .values());
     }

@@ -41,7 +41,8 @@ final class CheckOutput {
                         .toList();
     }
 
-    private static JsonNode object(String line) {
+    /// A missing node if the line is no JSON object.
+    static JsonNode object(String line) {
         try {
             return line.startsWith("{")
                     ? StoredJson.JSON.readTree(line)

@@ -11,6 +11,7 @@ import dev.ordeal.results.record.StoredJson;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The checks of a run that are programs of the user: `checks.json` in its folder. Whoever gets a record of somebody else must be able
 /// to judge it without running what it names, so each has a [mark][UserMark] that only this user's runs have.
@@ -18,11 +19,16 @@ record CheckPrograms(List<Stored> programs) {
     private static final String FILE = "checks.json";
 
     /// @param mark of the name, the command and the folder
-    record Stored(String name, List<String> command, String folder, String mark) {
+    record Stored(
+            String name,
+            List<String> command,
+            String folder,
+            String mark,
+            CheckProgram.@Nullable OldForm oldForm) {
         private static Stored of(CheckProgram program) {
             String folder = program.folder().toString();
             String mark = UserMark.of(text(program.name(), program.command(), folder));
-            return new Stored(program.name(), program.command(), folder, mark);
+            return new Stored(program.name(), program.command(), folder, mark, program.oldForm());
         }
 
         private static byte[] text(String name, List<String> command, String folder) {
@@ -34,7 +40,7 @@ record CheckPrograms(List<Stored> programs) {
 
         private Check check(RunDirectory directory) {
             if (UserMark.of(text(name, command, folder)).equals(mark)) {
-                CheckProgram program = new CheckProgram(name, command, Path.of(folder));
+                CheckProgram program = new CheckProgram(name, command, Path.of(folder), oldForm);
                 return new ProgramCheck(program, directory.history());
             }
             String why =

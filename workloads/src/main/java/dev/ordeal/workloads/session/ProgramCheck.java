@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 
 /// A check that a program of the user decides: exit code 0 is valid, 1 violated, 2 undecided, and what it prints [says why][CheckOutput]. Interpreters also
@@ -52,20 +53,16 @@ record ProgramCheck(CheckProgram program, Path history) implements Check {
     }
 
     private Verdict verdict(History operations, Duration limit) {
-        String[] command = program.command().toArray(String[]::new);
-        ProcessBuilder builder = new ProcessBuilder(command).directory(program.folder().toFile());
-        builder.command().add(history.toAbsolutePath().toString());
-        builder.redirectInput(new File("/dev/null"));
-        try (ChildProcesses children = ChildProcesses.open()) {
-            Process process = children.start(builder);
-            Drained output = new Drained(process.getInputStream());
-            Drained errors = new Drained(process.getErrorStream());
-            if (!process.waitFor(limit.toMillis(), MILLISECONDS)) {
-                return undecided("took longer than " + limit.toSeconds() + " s");
+        try {
+            Shell.Exit exit = run(history, limit);
+            String log = log(exit, "");
+            Optional<Verdict> verdict = answer(exit, operations);
+            if (verdict.isPresent()) {
+                return verdict.get();
             }
-            return verdict(
-                    new Shell.Exit(process.exitValue(), output.await(), errors.await()),
-                    operations);
+            return onOldForm(exit, operations, limit).orElseGet(() -> undecided(crash(exit) + log));
+        } catch (TimeoutException e) {
+            return undecided("took longer than " + limit.toSeconds() + " s");
         } catch (IOException e) {
             return undecided("cannot be started: " + e.getMessage());
         } catch (InterruptedException e) {
@@ -74,32 +71,95 @@ record ProgramCheck(CheckProgram program, Path history) implements Check {
         }
     }
 
-    private Verdict verdict(Shell.Exit exit, History operations) throws IOException {
-        String log = log(exit);
+    private Shell.Exit run(Path file, Duration limit)
+            throws IOException, InterruptedException, TimeoutException {
+        String[] command = program.command().toArray(String[]::new);
+        ProcessBuilder builder = new ProcessBuilder(command).directory(program.folder().toFile());
+        builder.command().add(file.toAbsolutePath().toString());
+        builder.redirectInput(new File("/dev/null"));
+        try (ChildProcesses children = ChildProcesses.open()) {
+            Process process = children.start(builder);
+            Drained output = new Drained(process.getInputStream());
+            Drained errors = new Drained(process.getErrorStream());
+            if (!process.waitFor(limit.toMillis(), MILLISECONDS)) {
+                throw new TimeoutException();
+            }
+            return new Shell.Exit(process.exitValue(), output.await(), errors.await());
+        }
+    }
+
+    /// The program's verdict; empty if it crashed.
+    private Optional<Verdict> answer(Shell.Exit exit, History operations) throws IOException {
         CheckOutput output = new CheckOutput(name(), exit.output());
         Optional<String> sentence = output.sentence();
         if (exit.code() == 0) {
-            return output.namesOperations()
-                    ? undecided(
-                            "named the operations of a violation, but ended with exit code 0 and not 1")
-                    : new Verdict.Valid(sentence.orElse(name() + " holds"));
+            return Optional.of(
+                    output.namesOperations()
+                            ? undecided(
+                                    "named the operations of a violation, but ended with exit code 0 and not 1")
+                            : new Verdict.Valid(sentence.orElse(name() + " holds")));
         }
         if (exit.code() == 1
                 && sentence.isPresent()
                 && (exit.errors().isBlank() || output.namesOperations())) {
             List<Evidence> evidence = output.evidence(history, operations);
-            return new Verdict.Violated(evidence.getFirst().sentence(), evidence);
+            return Optional.of(new Verdict.Violated(evidence.getFirst().sentence(), evidence));
         }
-        if (exit.code() == 2 && sentence.isPresent()) {
-            return new Verdict.Undecided(sentence.get());
+        return exit.code() == 2 ? sentence.map(Verdict.Undecided::new) : Optional.empty();
+    }
+
+    /// Runs a program that has crashed once more, on the old form of the history. Empty if there is no such form, or it crashes again.
+    private Optional<Verdict> onOldForm(Shell.Exit crashed, History operations, Duration limit)
+            throws IOException, InterruptedException, TimeoutException {
+        CheckProgram.OldForm form = program.oldForm();
+        if (form == null) {
+            return Optional.empty();
         }
+        try (OldFormHistory old = OldFormHistory.write(history, form)) {
+            if (!old.differs()) {
+                return Optional.empty();
+            }
+            Shell.Exit exit = run(old.path(), limit);
+            String unused = log(exit, ".old-form");
+            return answer(exit, operations).map(verdict -> withNote(verdict, crashed, form));
+        }
+    }
+
+    /// A check that expects objects may find nothing to complain about in texts, so it passes only if nothing suggests that it is one.
+    private Verdict withNote(Verdict verdict, Shell.Exit crashed, CheckProgram.OldForm form) {
+        String sentence =
+                "%s (note: the check was run again with the client's objects as JSON texts, as releases up to e6e91d45 wrote them, because it %s)"
+                        .formatted(verdict.sentence(), crash(crashed));
+        if (verdict instanceof Verdict.Violated violated) {
+            return new Verdict.Violated(sentence, violated.evidence());
+        }
+        if (verdict instanceof Verdict.Undecided) {
+            return new Verdict.Undecided(sentence);
+        }
+        if (mayBeViolation(crashed)) {
+            return undecided(crash(crashed));
+        }
+        return form.newerKeys().isEmpty()
+                ? new Verdict.Valid(sentence)
+                : undecided(
+                        "%s; it passes with the client's objects as JSON texts, as releases up to e6e91d45 wrote them, but the description is newer (it has %s): make the check read objects"
+                                .formatted(crash(crashed), String.join(", ", form.newerKeys())));
+    }
+
+    /// Whether it may have reported a violation, with only a warning on standard error.
+    private static boolean mayBeViolation(Shell.Exit exit) {
+        return exit.code() == 1
+                && !exit.output().isBlank()
+                && exit.errors().lines().noneMatch(CAUSE.asPredicate());
+    }
+
+    private static String crash(Shell.Exit exit) {
         String rule =
-                exit.code() == 1 && sentence.isPresent()
+                exit.code() == 1 && !exit.output().isBlank()
                         ? "; a violation has nothing on standard error"
                         : "";
-        return undecided(
-                "crashed: it ended with exit code %s: %.1000s%s%s"
-                        .formatted(exit.code(), cause(exit.errors()), rule, log));
+        return "crashed: it ended with exit code %s: %.1000s%s"
+                .formatted(exit.code(), cause(exit.errors()), rule);
     }
 
     private static String cause(String errors) {
@@ -113,8 +173,8 @@ record ProgramCheck(CheckProgram program, Path history) implements Check {
     }
 
     /// Keeps what the program has printed, and returns the words that say where.
-    private String log(Shell.Exit exit) {
-        Path file = history.resolveSibling("check-" + name() + ".log");
+    private String log(Shell.Exit exit, String suffix) {
+        Path file = history.resolveSibling("check-" + name() + suffix + ".log");
         try {
             Files.write(file, (exit.output() + exit.errors()).getBytes(StandardCharsets.UTF_8));
             return " (see " + file + ")";

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -176,5 +177,70 @@ final class ProgramCheckTest {
                                 .sentence())
                 .endsWith("crashed: it ended with exit code 1: TypeError: x (see " + log + ")");
         assertThat(log).content().contains("at check.js:3");
+    }
+
+    /// Judges with a check that crashes on an object in an answer, and otherwise goes on with this script.
+    private Verdict judgedInOldForm(
+            String crash, String script, List<String> described, List<String> newerKeys)
+            throws IOException {
+        Files.writeString(
+                run.history(),
+                """
+                {"type":"invoke","f":"buy","value":{"n":1}}
+                {"type":"ok","f":"buy","value":[{"piece":7},"8"]}
+                """);
+        List<String> command =
+                program("if grep -qF '[{' $1; then %s; exit 1; fi; %s".formatted(crash, script))
+                        .command();
+        CheckPrograms.write(
+                run,
+                List.of(
+                        new CheckProgram(
+                                "stock",
+                                command,
+                                folder,
+                                new CheckProgram.OldForm(described, newerKeys))));
+        return judged(CheckPrograms.of(run).getFirst(), LONG);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    echo fine          |     |          | valid
+                    echo fine          |     | services | undecided
+                    echo twice; exit 1 |     | services | violated
+                    echo none; exit 2  |     |          | undecided
+                    exit 3             |     |          | undecided
+                    echo twice; exit 1 | buy |          | undecided
+                    """)
+    void aCheckThatCrashesOnObjectsGetsThemAsTexts(
+            String script, String described, String newerKey, String label) throws IOException {
+        Verdict verdict =
+                judgedInOldForm(
+                        "echo TypeError >&2",
+                        script,
+                        Stream.ofNullable(described).toList(),
+                        Stream.ofNullable(newerKey).toList());
+
+        assertThat(verdict.label()).isEqualTo(label);
+        assertThat(verdict.sentence()).contains("crashed: it ended with exit code 1: TypeError");
+        assertThat(run.path()).isDirectoryNotContaining("glob:**/.history-*");
+    }
+
+    @Test
+    void theOldFormChangesOnlyAnswersAndHidesNoViolationThatCameWithAWarning() throws IOException {
+        Verdict verdict =
+                judgedInOldForm(
+                        "echo sold twice; echo deprecated >&2", "cp $1 seen", List.of(), List.of());
+
+        assertThat(verdict).isInstanceOf(Verdict.Undecided.class);
+        assertThat(folder.resolve("seen"))
+                .hasContent(
+                        """
+                        {"type":"invoke","f":"buy","value":{"n":1}}
+                        {"type":"ok","f":"buy","value":["{\\"piece\\":7}","8"]}
+                        """);
     }
 }
