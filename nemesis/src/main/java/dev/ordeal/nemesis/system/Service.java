@@ -36,7 +36,9 @@ public record Service(String name, List<NodeId> nodes, List<Port> ports) {
     }
 
     private static String stem(String name) {
-        return name.replace('_', '-').replace('.', '-');
+        String stem = name.replace('_', '-').replace('.', '-');
+        // The name of a node begins with a letter.
+        return stem.matches("[\\d-].*") ? "service-" + stem : stem;
     }
 
     public boolean takesClients() {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// What a system consists of. A replicated store is one service with the nodes `n1`, `n2`, …; an application has several, with names.
 public record Services(List<Service> all) {
     /// The greatest number of nodes of all named services together.
-    public static final int MOST_NODES = 20;
+    public static final int MOST_NODES = 64;
 
     /// The host name of the machine from which the user's commands reach the services.
     public static final String CLIENTS = "clients";

@@ -5,66 +5,62 @@ import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.systems.compose.ComposeService.Condition;
 import dev.ordeal.systems.image.ImageSource;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/// The services that `docker compose -f FILE up` would start, and how they depend on each other.
+/// The services that `docker compose up` would start, and how they depend on each other.
 public final class ComposeFile {
-    static final String ONE_FILE =
-            "virtual time reads one file: write it with  docker compose config > whole.yml";
+    /// A parsed file, which collects its problems.
+    public interface Yaml {
+        /// At least one.
+        List<Node> documents();
 
-    public interface Problems {
         /// Takes a problem of a key, which is named with the keys around it.
         void add(Node where, String key, String problem);
     }
 
     private final Map<String, ComposeService> services = new LinkedHashMap<>();
-    private final Map<String, String> usedVariables = new TreeMap<>();
+    private final ProjectLoader loader;
     private final Set<String> written;
 
-    /// @param here the directory of the file
+    /// @param files each overrides those before it
     /// @param users the user's variables, which go before those of `.env`
     /// @param without the services to leave out
     public ComposeFile(
-            Node root,
-            Path here,
+            List<Path> files,
+            Function<Path, Yaml> parser,
             Map<String, String> users,
-            List<String> without,
-            Problems problems) {
-        Map<String, String> variables = new HashMap<>(users);
-        Interpolation interpolation =
-                new Interpolation(
-                        name -> usedVariables.compute(name, (key, before) -> variables.get(name)));
-        Value file = new Value(root, interpolation, problems);
-        if (Files.isRegularFile(here.resolve(".env"))) {
-            file.variablesIn(here.resolve(".env")).forEach(variables::putIfAbsent);
-        }
-        if (file.get("include").exists()) {
-            file.get("include").problem(ONE_FILE);
-        }
+            List<String> without) {
+        loader = new ProjectLoader(parser);
+        Value file = loader.load(files, users);
         written = file.get("services").map().keySet();
         if (written.isEmpty()) {
             file.get("services").problem("a compose file needs services");
         }
-        List<String> profiles = List.of(interpolation.fill("$COMPOSE_PROFILES").split(","));
+        List<String> profiles =
+                List.of(
+                        Objects.requireNonNullElse(file.variable("COMPOSE_PROFILES"), "")
+                                .split("\\s*,\\s*"));
         for (String name : written) {
             List<String> its = file.get("services").get(name).get("profiles").texts();
             if (!without.contains(name)
-                    && (its.isEmpty() || !Collections.disjoint(its, profiles))) {
-                services.put(name, new ComposeService(name, file, here));
+                    && (its.isEmpty()
+                            || profiles.contains("*")
+                            || !Collections.disjoint(its, profiles))) {
+                services.put(name, new ComposeService(name, file));
             }
         }
         services.values().removeIf(service -> service.count == 0);
@@ -90,9 +86,9 @@ public final class ComposeFile {
     private void checkNames() {
         Set<String> taken = new HashSet<>();
         for (ComposeService service : services.values()) {
-            if (!service.name.matches("[A-Za-z][\\w.-]{0,49}")) {
+            if (!service.name.matches("[\\w.-]{1,200}")) {
                 service.keys.problem(
-                        "the name of a node begins with a letter, and has up to 50 characters: rename the service");
+                        "a name has up to 200 letters, digits, dots, dashes and underscores: rename the service");
                 continue;
             }
             for (NodeId node : Service.of(service.name, service.count, List.of()).nodes()) {
@@ -125,6 +121,11 @@ public final class ComposeFile {
     private static List<String> networks(ComposeService service) {
         List<String> names = service.keys.get("networks").names();
         return names.isEmpty() ? List.of("default") : names;
+    }
+
+    /// All that were read, also through `include` and `extends`.
+    public List<Path> files() {
+        return List.copyOf(loader.filesRead);
     }
 
     /// In the order of the file.
@@ -190,7 +191,7 @@ public final class ComposeFile {
 
     /// Those that it reads, and those that it gives to services. Of the latter, all values of one name are joined.
     public Map<String, String> variables() {
-        Map<String, String> variables = new TreeMap<>(usedVariables);
+        Map<String, String> variables = new TreeMap<>(loader.usedVariables);
         services.values()
                 .forEach(service ->
                         service.environment.forEach(

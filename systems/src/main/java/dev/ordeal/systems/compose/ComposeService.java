@@ -102,22 +102,19 @@ public final class ComposeService {
 
     final Value keys;
 
-    ComposeService(String name, Value file, Path here) {
+    ComposeService(String name, Value file) {
         this.name = name;
         keys = file.get("services").get(name);
-        if (keys.get("extends").exists()) {
-            keys.get("extends").problem(ComposeFile.ONE_FILE);
-        }
         count = count();
         ports = ports();
-        image = new ImageSource(keys.get("image").text(), name, build(here));
+        image = new ImageSource(keys.get("image").text(), name, build());
         entrypoint = keys.get("entrypoint").words();
         command = keys.get("command").words();
         workingDirectory = keys.get("working_dir").text();
         user = keys.get("user").text();
         healthcheck = healthcheck(keys.get("healthcheck"));
-        mounts = ServiceMount.read(keys, file, here, ignored::add);
-        readEnvironment(here);
+        mounts = ServiceMount.read(keys, file, ignored::add);
+        readEnvironment();
         readDependencies();
         readAliases();
         noteIgnoredKeys();
@@ -161,7 +158,7 @@ public final class ComposeService {
                 .toList();
     }
 
-    private ImageSource.@Nullable Build build(Path here) {
+    private ImageSource.@Nullable Build build() {
         Value build = keys.get("build");
         if (!build.exists()) {
             if (keys.get("image").text().isEmpty() && !keys.get("extends").exists()) {
@@ -180,7 +177,7 @@ public final class ComposeService {
             ignoreOthers(
                     build, "build.", Set.of("context", "dockerfile", "args", "target", "network"));
         }
-        Path context = here.resolve(build.orUnder("context").text()).normalize();
+        Path context = build.orUnder("context").path();
         return new ImageSource.Build(
                 context,
                 context.resolve(build.option("dockerfile").textOr("Dockerfile")).normalize(),
@@ -195,11 +192,11 @@ public final class ComposeService {
         return test.isText() ? List.of("CMD-SHELL", test.text()) : test.texts();
     }
 
-    private void readEnvironment(Path here) {
+    private void readEnvironment() {
         for (Value entry : keys.get("env_file").list()) {
-            Path file = here.resolve(entry.orUnder("path").text());
+            Path file = entry.orUnder("path").path();
             if (Files.exists(file) || isRequired(entry)) {
-                environment.putAll(entry.variablesIn(file));
+                environment.putAll(entry.variablesIn(file, environment));
             }
         }
         environment.putAll(keys.get("environment").variables());

@@ -47,6 +47,17 @@ final class EnvFile {
         return variables;
     }
 
+    /// For `format: raw`, where quotes and dollar signs are ordinary characters.
+    static Map<String, String> readRaw(Path file) {
+        Map<String, String> variables = new LinkedHashMap<>();
+        text(file)
+                .lines()
+                .map(line -> line.stripLeading().split("=", 2))
+                .filter(parts -> parts.length == 2 && !parts[0].startsWith("#"))
+                .forEach(parts -> variables.put(parts[0], parts[1]));
+        return variables;
+    }
+
     private static @Nullable String value(Matcher entry, Interpolation interpolation) {
         if (entry.group("single") != null) {
             return entry.group("single");

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// @param volume its name, if it has one
 record ServiceMount(Kind kind, @Nullable Path source, String volume, String target) {
     /// @param file all of the compose file
-    /// @param here its directory
     /// @param ignored takes what cannot be honoured
-    static List<ServiceMount> read(Value service, Value file, Path here, Consumer<String> ignored) {
+    static List<ServiceMount> read(Value service, Value file, Consumer<String> ignored) {
         List<ServiceMount> mounts = new ArrayList<>();
         for (Value entry : service.get("volumes").list()) {
+            Path here = entry.directory();
             ServiceMount mount = entry.isMap() ? ofMap(entry, here) : ofText(entry.text(), here);
             if (!mount.target.matches("/.*[^/].*")) {
                 entry.problem("the place in the container must be an absolute path below /");
@@ -39,11 +39,10 @@ record ServiceMount(Kind kind, @Nullable Path source, String volume, String targ
                 .forEach(mounts::add);
         service.get("secrets")
                 .list()
-                .forEach(entry ->
-                        mounts.add(ofFile(entry, file.get("secrets"), "/run/secrets", here)));
+                .forEach(entry -> mounts.add(ofFile(entry, file.get("secrets"), "/run/secrets")));
         service.get("configs")
                 .list()
-                .forEach(entry -> mounts.add(ofFile(entry, file.get("configs"), "/", here)));
+                .forEach(entry -> mounts.add(ofFile(entry, file.get("configs"), "/")));
         return mounts;
     }
 
@@ -75,10 +74,10 @@ record ServiceMount(Kind kind, @Nullable Path source, String volume, String targ
         return new ServiceMount(isReadOnly ? Kind.READ_ONLY : writable, source, "", target);
     }
 
-    private static ServiceMount ofFile(
-            Value entry, Value definitions, String directory, Path here) {
+    private static ServiceMount ofFile(Value entry, Value definitions, String directory) {
         String name = entry.orUnder("source").text();
-        Path source = path(here, definitions.get(name).get("file").text());
+        Value file = definitions.get(name).get("file");
+        Path source = path(file.directory(), file.text());
         if (!Files.isRegularFile(source)) {
             entry.problem(
                     "in virtual time, " + name + " needs the key file, with a file that is there");

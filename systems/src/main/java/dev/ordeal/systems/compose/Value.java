@@ -1,75 +1,119 @@
 package dev.ordeal.systems.compose;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
-import org.snakeyaml.engine.v2.nodes.Tag;
 
-/// A value in a compose file, with `<<` merged and variables filled in. One that is missing, or of the wrong kind, reads as empty; the
-/// latter is a problem of the file.
+/// A value in a compose project, with variables filled in when it is read. It remembers its [Document], also after files are merged. One
+/// that is missing, or of the wrong kind, reads as empty; the latter is a problem of the file.
 final class Value {
-    /// Of a command line: blanks, a quoted text, or one character.
-    private static final Pattern PART =
-            Pattern.compile(
-                    "(?s)(?<blank>\\s+)|'(?<single>[^']*)'|\"(?<double>(?:[^\"\\\\]++|\\\\.)*+)\"|\\\\?(?<plain>.)");
+    private sealed interface Content {}
 
-    private final @Nullable Node node;
+    private record Missing() implements Content {}
 
-    /// The node, or the one around it.
+    /// @param template the text before interpolation
+    /// @param isPlain whether it was written without quotes
+    private record Text(String template, boolean isPlain) implements Content {}
+
+    private record Items(List<Value> items) implements Content {}
+
+    private record Entries(Map<String, Value> entries) implements Content {}
+
+    private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
+
+    private final Document document;
+
+    /// Its node, or the one around it.
     private final Node place;
 
     private final String path;
-    private final Interpolation interpolation;
-    private final ComposeFile.Problems problems;
+    private final Content content;
 
-    Value(Node root, Interpolation interpolation, ComposeFile.Problems problems) {
-        this.node = root;
-        this.place = root;
-        this.path = "";
-        this.interpolation = interpolation;
-        this.problems = problems;
+    /// A scalar. Lists and maps get their content from [#withItems] and [#withEntries].
+    Value(Document document, Node node, String path) {
+        this(
+                document,
+                node,
+                path,
+                node instanceof ScalarNode scalar
+                                && !(scalar.isPlain() && NULLS.contains(scalar.getValue()))
+                        ? new Text(scalar.getValue(), scalar.isPlain())
+                        : new Missing());
     }
 
-    private Value(Value parent, String key, @Nullable Node node) {
-        this.node = node;
-        place = node == null ? parent.place : node;
-        path = parent.path.isEmpty() ? key : parent.path + "." + key;
-        interpolation = parent.interpolation;
-        problems = parent.problems;
+    private Value(Document document, Node place, String path, Content content) {
+        this.document = document;
+        this.place = place;
+        this.path = path;
+        this.content = content;
+    }
+
+    Value withItems(List<Value> items) {
+        return new Value(document, place, path, new Items(items));
+    }
+
+    Value withEntries(Map<String, Value> entries) {
+        return new Value(document, place, path, new Entries(entries));
+    }
+
+    Value withText(String literal) {
+        return new Value(document, place, path, new Text(literal.replace("$", "$$"), false));
+    }
+
+    private Value missing(String key) {
+        return new Value(document, place, pathOf(key), new Missing());
+    }
+
+    String pathOf(String key) {
+        return path.isEmpty() ? key : path + "." + key;
     }
 
     boolean exists() {
-        return node != null
-                && !node.getTag().equals(Tag.NULL)
-                && !(node instanceof ScalarNode scalar
-                        && scalar.isPlain()
-                        && scalar.getValue().equals("~"));
+        return !(content instanceof Missing) && !isReset();
+    }
+
+    boolean isReset() {
+        return place.getTag().getValue().equals("!reset");
+    }
+
+    boolean isOverride() {
+        return place.getTag().getValue().equals("!override");
     }
 
     boolean isMap() {
-        return node instanceof MappingNode;
+        return content instanceof Entries;
+    }
+
+    boolean isList() {
+        return content instanceof Items;
     }
 
     void problem(String what) {
-        problems.add(place, path, (path.isEmpty() ? "the file" : path) + ": " + what);
+        document.yaml.add(place, path, (path.isEmpty() ? "the file" : path) + ": " + what);
+    }
+
+    /// What a relative path in this value starts from.
+    Path directory() {
+        return document.directory;
+    }
+
+    /// Its text as a path of this machine.
+    Path path() {
+        return directory().resolve(text()).normalize();
     }
 
     Value get(String key) {
-        return Objects.requireNonNullElseGet(map().get(key), () -> new Value(this, key, null));
+        return Objects.requireNonNullElseGet(map().get(key), () -> missing(key));
     }
 
     /// Many keys have a text as their short form, and a map with that text under a key as the long one.
@@ -79,41 +123,30 @@ final class Value {
 
     /// A key that only the long form has.
     Value option(String key) {
-        return isMap() ? get(key) : new Value(this, key, null);
+        return isMap() ? get(key) : missing(key);
     }
 
     Map<String, Value> map() {
-        Map<String, Value> entries = new LinkedHashMap<>();
-        if (node instanceof MappingNode mapping && !mapping.isRecursive()) {
-            for (NodeTuple tuple : mapping.getValue()) {
-                String key =
-                        tuple.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
-                Value value = new Value(this, key, tuple.getValueNode());
-                if (key.equals("<<")) {
-                    value.list()
-                            .forEach(merged ->
-                                    merged.map()
-                                            .forEach((name, its) ->
-                                                    entries.putIfAbsent(
-                                                            name,
-                                                            new Value(this, name, its.node))));
-                } else {
-                    entries.put(key, value);
-                }
-            }
-        } else if (exists()) {
+        Map<String, Value> entries = new LinkedHashMap<>(entriesWithResets());
+        entries.values().removeIf(Value::isReset);
+        return entries;
+    }
+
+    /// Also the entries tagged `!reset`, which remove those of earlier files.
+    Map<String, Value> entriesWithResets() {
+        if (content instanceof Entries(var entries)) {
+            return entries;
+        }
+        if (exists()) {
             problem("this must be a map");
         }
-        return entries;
+        return Map.of();
     }
 
     /// A single value counts as a list of one.
     List<Value> list() {
-        if (node instanceof SequenceNode sequence) {
-            List<Node> items = sequence.getValue();
-            return IntStream.range(0, items.size())
-                    .mapToObj(i -> new Value(this, Integer.toString(i + 1), items.get(i)))
-                    .toList();
+        if (content instanceof Items(var items)) {
+            return items.stream().filter(item -> !item.isReset()).toList();
         }
         return exists() ? List.of(this) : List.of();
     }
@@ -128,11 +161,11 @@ final class Value {
     }
 
     boolean isText() {
-        return exists() && node instanceof ScalarNode;
+        return content instanceof Text;
     }
 
     boolean isTrue() {
-        return text().equalsIgnoreCase("true");
+        return text().matches("(?i)true|yes|y|on");
     }
 
     String text() {
@@ -143,57 +176,85 @@ final class Value {
         if (!exists()) {
             return missing;
         }
-        if (node instanceof ScalarNode scalar) {
-            return attempt(() -> interpolation.fill(scalar.getValue()), missing);
+        if (content instanceof Text text) {
+            return attempt(() -> document.interpolation.fill(text.template), missing);
         }
         problem("this must be a text");
         return missing;
     }
 
-    /// Variables as a map, or as a list of `NAME=value`. One without a value has that of the user, if there is any.
+    int numberOr(int missing) {
+        if (text().matches("\\d{1,9}")) {
+            return Integer.parseInt(text());
+        }
+        if (exists()) {
+            problem("this must be a number");
+        }
+        return missing;
+    }
+
+    Duration durationOr(Duration missing) {
+        return exists() ? attempt(() -> Scalars.duration(text()), missing) : missing;
+    }
+
+    /// A map, or a list of `NAME=value` and `NAME`.
+    Map<String, Value> assignments() {
+        if (isMap()) {
+            return map();
+        }
+        Map<String, Value> entries = new LinkedHashMap<>();
+        for (Value item : list()) {
+            String[] parts = item.text().split("=", 2);
+            entries.put(
+                    parts[0], parts.length == 2 ? item.withText(parts[1]) : item.missing(parts[0]));
+        }
+        return entries;
+    }
+
+    /// Its [#assignments] as texts. A variable without a value has that of the user, if there is any.
     Map<String, String> variables() {
         Map<String, String> variables = new TreeMap<>();
-        for (String entry : names()) {
-            String[] parts =
-                    (option(entry).exists() ? entry + "=" + get(entry).text() : entry)
-                            .split("=", 2);
-            String value = parts.length == 2 ? parts[1] : interpolation.variables().apply(entry);
-            if (value != null) {
-                variables.put(parts[0], value);
-            }
-        }
+        assignments()
+                .forEach((name, value) -> {
+                    String text = value.exists() ? value.canonicalText() : value.variable(name);
+                    if (text != null) {
+                        variables.put(name, text);
+                    }
+                });
         return variables;
     }
 
-    Map<String, String> variablesIn(Path file) {
-        return attempt(() -> EnvFile.read(file, interpolation.variables()), Map.of());
+    private String canonicalText() {
+        return content instanceof Text text && text.isPlain && !text.template.contains("$")
+                ? Scalars.canonical(text.template)
+                : text();
     }
 
-    /// A command: a list, or a text that is split as a shell would, without any expansion. Null if it is missing.
+    /// A variable of the user's shell or of `.env`.
+    @Nullable String variable(String name) {
+        return document.interpolation.variables().apply(name);
+    }
+
+    /// @param earlier further variables that the file's values may use
+    Map<String, String> variablesIn(Path file, Map<String, String> earlier) {
+        return attempt(
+                () ->
+                        option("format").text().equals("raw")
+                                ? EnvFile.readRaw(file)
+                                : EnvFile.read(
+                                        file,
+                                        name ->
+                                                Optional.ofNullable(variable(name))
+                                                        .orElse(earlier.get(name))),
+                Map.of());
+    }
+
+    /// A command: a list, or a command line. Null if it is missing.
     @Nullable List<String> words() {
         if (!isText()) {
             return exists() ? texts() : null;
         }
-        List<String> words = new ArrayList<>();
-        boolean isInWord = false;
-        for (Matcher part = PART.matcher(text());
-                part.find();
-                isInWord = part.group("blank") == null) {
-            if (part.group().matches("['\"]")) {
-                problem("a quote does not end: close it");
-            }
-            if (part.group("blank") == null) {
-                words.add((isInWord ? words.removeLast() : "") + unquoted(part));
-            }
-        }
-        return words;
-    }
-
-    private static String unquoted(Matcher part) {
-        String quoted = part.group("double");
-        return quoted != null
-                ? quoted.replaceAll("\\\\([\"\\\\$`])", "$1")
-                : Objects.requireNonNullElse(part.group("single"), part.group("plain"));
+        return attempt(() -> Scalars.words(text()), List.of());
     }
 
     private <T> T attempt(Supplier<T> reading, T otherwise) {

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.systems.compose.ProjectFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -8,22 +9,31 @@ import java.util.Map;
 
 /// The key `compose` of a description.
 ///
+/// @param files each overrides those before it
 /// @param nodes the services that clients call
 /// @param images files of `docker save`, for virtual time
 /// @param without the services that virtual time leaves out
 /// @param writable by service, further directories on its disk in virtual time
 record ComposeSection(
         Section keys,
-        Path file,
+        List<Path> files,
         List<String> nodes,
         List<Path> images,
         List<String> without,
         Map<String, List<String>> writable) {
     static ComposeSection read(Section compose, Path here) {
-        Path file = here.resolve(compose.text("file")).normalize();
+        List<Path> files =
+                compose.isList("file")
+                        ? compose.texts("file").stream()
+                                .map(name -> here.resolve(name).normalize())
+                                .toList()
+                        : ProjectFiles.around(
+                                here.resolve(compose.text("file")).normalize(), System.getenv());
         List<String> nodes = compose.texts("nodes");
-        if (compose.has("file") && !Files.isRegularFile(file)) {
-            compose.problem("file", "compose.file: there is no file " + file + ": correct it");
+        for (Path file : files) {
+            if (compose.has("file") && !Files.isRegularFile(file)) {
+                compose.problem("file", "compose.file: there is no file " + file + ": correct it");
+            }
         }
         if (new HashSet<>(nodes).size() < nodes.size()) {
             compose.problem(
@@ -52,6 +62,6 @@ record ComposeSection(
                                         + path
                                         + "\""));
         compose.nothingElse();
-        return new ComposeSection(compose, file, nodes, images, without, writable);
+        return new ComposeSection(compose, files, nodes, images, without, writable);
     }
 }

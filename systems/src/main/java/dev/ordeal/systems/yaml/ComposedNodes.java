@@ -24,7 +24,7 @@ final class ComposedNodes extends ForeignNodes {
     private static final Duration SHORT = Duration.ofSeconds(20);
     private static final Duration LONG = Duration.ofMinutes(10);
 
-    private final Path file;
+    private final List<Path> files;
     private final Path folder;
 
     /// The names of the nodes' services, n1 first.
@@ -39,8 +39,11 @@ final class ComposedNodes extends ForeignNodes {
 
     ComposedNodes(ComposeSection compose, Path here, List<Port> ports) {
         super(here);
-        this.file = compose.file();
-        this.folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
+        this.files = compose.files();
+        this.folder =
+                files.isEmpty()
+                        ? here
+                        : Objects.requireNonNull(files.getFirst().toAbsolutePath().getParent());
         this.services = compose.nodes();
         this.ports = ports;
 
@@ -54,7 +57,8 @@ final class ComposedNodes extends ForeignNodes {
 
     private String compose(String project, Duration limit, String... words) throws IOException {
         List<String> command = new ArrayList<>(compose);
-        command.addAll(List.of("-p", project, "-f", file.toString()));
+        command.addAll(List.of("-p", project));
+        files.forEach(file -> command.addAll(List.of("-f", file.toString())));
         command.addAll(List.of(words));
         return Commands.run(command, folder, limit);
     }
@@ -123,7 +127,8 @@ final class ComposedNodes extends ForeignNodes {
         String id =
                 compose(project, SHORT, "ps", "-q", service(node)).lines().findFirst().orElse("");
         if (id.isEmpty()) {
-            throw new IOException("service " + service(node) + " of " + file + " has no container");
+            throw new IOException(
+                    "service " + service(node) + " of " + files.getFirst() + " has no container");
         }
         containers.put(node, id);
         return id;
@@ -138,7 +143,11 @@ final class ComposedNodes extends ForeignNodes {
             if (published == 0 && port.name().equals(TestedSystem.CLIENT)) {
                 throw new IOException(
                         "service %s of %s does not publish its port %s: add  ports: [\"127.0.0.1::%s\"]"
-                                .formatted(service(node), file, port.number(), port.number()));
+                                .formatted(
+                                        service(node),
+                                        files.getFirst(),
+                                        port.number(),
+                                        port.number()));
             }
             addresses.put(
                     port.name(),
@@ -158,7 +167,8 @@ final class ComposedNodes extends ForeignNodes {
         } catch (IOException e) {
             if (port.name().equals(TestedSystem.CLIENT)) {
                 String ended = " does not run: " + lastWords(node);
-                throw new IOException("service " + service(node) + " of " + file + ended, e);
+                throw new IOException(
+                        "service " + service(node) + " of " + files.getFirst() + ended, e);
             }
             return 0;
         }

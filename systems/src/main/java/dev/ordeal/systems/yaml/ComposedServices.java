@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
 import dev.ordeal.systems.compose.ComposeFile;
@@ -22,7 +23,7 @@ public final class ComposedServices {
 
     ComposedServices(ComposeSection section) {
         this.section = section;
-        file = read(section.file(), section.without());
+        file = read(section.files(), section.without());
         section.writable()
                 .forEach((name, directories) ->
                         file.named(name)
@@ -33,14 +34,22 @@ public final class ComposedServices {
         check(section.keys());
     }
 
-    /// Reads a compose file with the user's variables.
+    /// Reads the files of a project with the user's variables.
     ///
     /// @throws InvalidSystemException with all its problems
-    public static ComposeFile read(Path path, List<String> without) {
-        YamlFile yaml = new YamlFile(path);
-        Path here = Objects.requireNonNull(path.toAbsolutePath().normalize().getParent());
-        ComposeFile file = new ComposeFile(yaml.root(), here, System.getenv(), without, yaml::add);
-        yaml.throwIfAny();
+    public static ComposeFile read(List<Path> paths, List<String> without) {
+        Map<Path, YamlFile> parsed = new LinkedHashMap<>();
+        ComposeFile file =
+                new ComposeFile(
+                        paths,
+                        path -> parsed.computeIfAbsent(path, YamlFile::new),
+                        System.getenv(),
+                        without);
+        List<String> problems =
+                parsed.values().stream().flatMap(yaml -> yaml.problems().stream()).toList();
+        if (!problems.isEmpty()) {
+            throw new InvalidSystemException(problems);
+        }
         return file;
     }
 
@@ -101,10 +110,6 @@ public final class ComposedServices {
 
     List<String> called() {
         return section.nodes();
-    }
-
-    Path path() {
-        return section.file();
     }
 
     ServiceImage image(ComposeService service) {

@@ -57,7 +57,7 @@ class ImageSystem extends YamlSystem implements FromImages {
 
     @Override
     public List<Path> definitions() {
-        return List.of(composed.path());
+        return composed.file.files();
     }
 
     @Override

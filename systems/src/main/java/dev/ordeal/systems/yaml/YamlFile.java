@@ -1,6 +1,7 @@
 package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.systems.compose.ComposeFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -30,13 +32,16 @@ import org.snakeyaml.engine.v2.nodes.Node;
 
 /// A YAML file, which explains what is no YAML in it, and collects all other problems in the order of its lines. A key has one problem:
 /// others of the same key, or of keys inside it, mostly follow from the first.
-final class YamlFile {
+final class YamlFile implements ComposeFile.Yaml {
     /// No description needs as many lists and maps inside each other.
     private static final int DEEPEST = 50;
+
+    private static final int MAX_ALIASES = 50;
 
     private final Path file;
     private final Map<Integer, List<String>> problems = new TreeMap<>();
     private final Set<String> wrong = new HashSet<>();
+    private List<Node> documents = List.of();
 
     YamlFile(Path file) {
         this.file = file;
@@ -44,7 +49,8 @@ final class YamlFile {
 
     /// @param key with the keys around it: `attach.nodes.n1`; empty: the whole file
     /// @param problem the problem, and what to do
-    void add(Node where, String key, String problem) {
+    @Override
+    public void add(Node where, String key, String problem) {
         if (wrong.contains("") || wrong.stream().anyMatch(it -> (key + ".").startsWith(it + "."))) {
             return;
         }
@@ -54,29 +60,52 @@ final class YamlFile {
                 .add("%s:%s: %s".formatted(file, line, problem));
     }
 
+    List<String> problems() {
+        return problems.values().stream().flatMap(List::stream).toList();
+    }
+
     void throwIfAny() {
         if (!problems.isEmpty()) {
-            throw new InvalidSystemException(
-                    problems.values().stream().flatMap(List::stream).toList());
+            throw new InvalidSystemException(problems());
         }
     }
 
     /// @throws InvalidSystemException with the line and what to do
     Node root() {
+        return parse(MAX_ALIASES, Compose::composeString)
+                .orElseThrow(() ->
+                        invalid(1, "the file is empty: begin with a line such as  name: my-store"));
+    }
+
+    /// The reader of compose files limits what aliases expand to, so their number is free.
+    @Override
+    public List<Node> documents() {
+        if (documents.isEmpty()) {
+            documents =
+                    parse(
+                            Integer.MAX_VALUE,
+                            (composer, text) -> {
+                                List<Node> roots = new ArrayList<>();
+                                composer.composeAllFromString(text).forEach(roots::add);
+                                return roots.isEmpty()
+                                        ? List.of(composer.composeString("{}").orElseThrow())
+                                        : roots;
+                            });
+        }
+        return documents;
+    }
+
+    private <T> T parse(int maxAliases, BiFunction<Compose, String, T> composing) {
         LoadSettings settings =
                 LoadSettings.builder()
                         .setLabel(file.toString())
                         .setAllowDuplicateKeys(false)
+                        .setMaxAliasesForCollections(maxAliases)
                         .build();
         String text = text();
         try {
             requireFlat(new Parse(settings).parseString(text));
-            return new Compose(settings)
-                    .composeString(text)
-                    .orElseThrow(() ->
-                            invalid(
-                                    1,
-                                    "the file is empty: begin with a line such as  name: my-store"));
+            return composing.apply(new Compose(settings), text);
         } catch (MarkedYamlEngineException e) {
             throw explained(e);
         } catch (YamlEngineException e) {

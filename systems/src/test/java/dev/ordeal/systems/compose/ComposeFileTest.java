@@ -37,7 +37,7 @@ final class ComposeFileTest {
 
     private ComposeFile read(String text) throws IOException {
         return ComposedServices.read(
-                Files.writeString(folder.resolve("compose.yml"), text), List.of());
+                List.of(Files.writeString(folder.resolve("compose.yml"), text)), List.of());
     }
 
     private ServiceImage image(ComposeFile file, String service) throws IOException {
@@ -102,7 +102,7 @@ services:
         Launch other = image(file, "other").launch("n");
         assertThat(other.command()).containsExactly("sh");
         assertThat(other.environment())
-                .containsEntry("A", "010")
+                .containsEntry("A", "8")
                 .containsOnlyKeys("A", "B", "HOME", "HOSTNAME", "PATH");
     }
 
@@ -192,5 +192,55 @@ services:
                         ":6: services.a.env_file: there is no file",
                         ":7: services.b.image: a service needs",
                         "b would wait for itself");
+    }
+
+    @Test
+    void cyclesAndMissingFilesAreReportedInTheirOwnFile() throws IOException {
+        Files.writeString(folder.resolve("part.yml"), "include: [part.yml]");
+
+        assertThatThrownBy(() ->
+                        read(
+"""
+include: [part.yml, none.yml]
+services:
+  a: {extends: b}
+  b: {extends: a}
+  c: {extends: {file: part.yml, service: d}}
+"""))
+                .hasMessageContainingAll(
+                        "part.yml:1: include.1:",
+                        "includes itself",
+                        "compose.yml:1: include.2: there is no file",
+                        "b extends itself",
+                        ":5: services.c.extends: there is no service \"d\" in part.yml");
+    }
+
+    @Test
+    void aliasesAreLimitedOnlyByWhatTheyExpandTo() throws IOException {
+        StringBuilder text = new StringBuilder("x-0: &a0 {image: app}\nservices:\n");
+        for (int i = 0; i < 64; i++) {
+            text.append("  s%s: *a0\n".formatted(i));
+        }
+        assertThat(read(text.toString()).services()).hasSize(64);
+
+        for (int i = 1; i < 40; i++) {
+            text.append("x-%1$s: &a%1$s [*a%2$s, *a%2$s]\n".formatted(i, i - 1));
+        }
+        assertThatThrownBy(() -> read(text.toString()))
+                .hasMessageContaining("aliases expand to more than");
+        assertThatThrownBy(() -> read("services: &all {a: {<<: *all}}"))
+                .hasMessageContaining("aliases expand to more than");
+    }
+
+    @Test
+    void onlyAFileWithADefaultNameHasAnOverrideFile() throws IOException {
+        Path file = folder.resolve("docker-compose.yml");
+        Path other = folder.resolve("test.yml");
+        Path override = Files.createFile(folder.resolve("compose.override.yaml"));
+
+        assertThat(ProjectFiles.around(file, Map.of())).containsExactly(file, override);
+        assertThat(ProjectFiles.around(other, Map.of())).containsExactly(other);
+        Files.writeString(folder.resolve(".env"), "COMPOSE_FILE=docker-compose.yml:test.yml");
+        assertThat(ProjectFiles.around(file, Map.of())).containsExactly(file, other);
     }
 }

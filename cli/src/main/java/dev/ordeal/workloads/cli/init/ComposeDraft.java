@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.init;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.systems.compose.ComposeFile;
 import dev.ordeal.systems.compose.ComposeService;
+import dev.ordeal.systems.compose.ProjectFiles;
 import dev.ordeal.systems.yaml.ComposedServices;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ final class ComposeDraft {
     /// Clients probably call the service with a port that needs most others, and those that are like it.
     ComposeDraft(Path path) {
         this.path = path.toAbsolutePath().normalize();
-        file = ComposedServices.read(path, List.of());
+        file = ComposedServices.read(ProjectFiles.around(path, System.getenv()), List.of());
         List<ComposeService> services =
                 file.services().stream().filter(service -> !file.isJob(service)).toList();
         ComposeService front =

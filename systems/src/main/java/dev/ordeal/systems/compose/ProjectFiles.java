@@ -1,0 +1,55 @@
+package dev.ordeal.systems.compose;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds the files that `docker compose up` reads when it is given no `-f`.
+public final class ProjectFiles {
+    /// In Compose's order of preference.
+    private static final List<String> DEFAULTS =
+            List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
+
+    private static final List<String> OVERRIDES =
+            List.of(
+                    "compose.override.yml",
+                    "compose.override.yaml",
+                    "docker-compose.override.yml",
+                    "docker-compose.override.yaml");
+
+    private ProjectFiles() {}
+
+    /// The files of `COMPOSE_FILE` if this is one of them; otherwise this one, followed by its override file if it has a default name.
+    ///
+    /// @param shell the user's variables, which take precedence over those of `.env`
+    public static List<Path> around(Path file, Map<String, String> shell) {
+        Map<String, String> variables = new HashMap<>(shell);
+        try {
+            EnvFile.read(file.resolveSibling(".env"), shell::get).forEach(variables::putIfAbsent);
+        } catch (IllegalArgumentException e) {
+            // The file is optional. If it is malformed, reading the project reports that.
+        }
+        String separator = Pattern.quote(variables.getOrDefault("COMPOSE_PATH_SEPARATOR", ":"));
+        List<Path> listed =
+                Stream.of(variables.getOrDefault("COMPOSE_FILE", "").split(separator))
+                        .map(name -> file.resolveSibling(name).toAbsolutePath().normalize())
+                        .toList();
+        if (listed.contains(file.toAbsolutePath().normalize())) {
+            return listed;
+        }
+        if (!DEFAULTS.contains(String.valueOf(file.getFileName()))) {
+            return List.of(file);
+        }
+        return Stream.concat(
+                        Stream.of(file),
+                        OVERRIDES.stream()
+                                .map(file::resolveSibling)
+                                .filter(Files::isRegularFile)
+                                .limit(1))
+                .toList();
+    }
+}
