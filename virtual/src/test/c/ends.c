@@ -160,6 +160,24 @@ static void awaited_in_a_loop_that_counts(void) {
   puts("begun");
 }
 
+// Forty workers with 128 MiB each are more than a simulated machine has, unless they share the pages.
+static void fork_workers(int write_pages) {
+  size_t size = 128 << 20;
+  char *memory = memset(malloc(size), 1, size);
+  for (int i = 0; i < 40; i++)
+    if (fork() == 0) {
+      if (write_pages) memset(memory, 2, size);
+      _exit(sleep(10));
+    }
+  sleep(1);
+  for (int i = 0; i < 6000; i++) close(-1);
+  puts("survived");
+}
+
+static void shared_pages(void) { fork_workers(0); }
+
+static void copied_pages(void) { fork_workers(1); }
+
 int main(int count, char **arguments) {
   sem_init(&event, 0, 0);
 #define WAY(name) if (strcmp(arguments[1], #name) == 0) name()
@@ -173,4 +191,6 @@ int main(int count, char **arguments) {
   WAY(any_thread);
   WAY(awaited_in_a_loop);
   WAY(awaited_in_a_loop_that_counts);
+  WAY(shared_pages);
+  WAY(copied_pages);
 }

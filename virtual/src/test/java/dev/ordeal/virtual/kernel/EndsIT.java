@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -46,6 +47,15 @@ final class EndsIT {
         assertThat(machines.printed)
                 .anyMatch(line -> line.contains("loops without a system call, so others go on"))
                 .endsWith("begun");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shared_pages, survived", "copied_pages, more than 4 GiB"})
+    void aPageCountsOnceTowardsTheMemoryLimit(String way, String line) throws Exception {
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        machines.run(machines.start("one", List.of(program(), way)));
+
+        assertThat(machines.printed).singleElement().asString().contains(line);
     }
 
     @ParameterizedTest

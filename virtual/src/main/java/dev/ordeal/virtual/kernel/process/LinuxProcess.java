@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel.process;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
 
 import dev.ordeal.virtual.kernel.fd.FdTable;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class LinuxProcess {
     private static final int PAGE_BYTES = 4096;
     private static final long LONGEST_END = 60_000_000_000L;
+ private static final Pattern PSS_ANON = Pattern.compile("Pss_Anon: *(\\d+) kB");
 
     public final Program program;
 
@@ -176,12 +179,18 @@ public final class LinuxProcess {
         groups = null;
     }
 
-    /// The memory that it really takes, without what it shares.
+    /// Its anonymous memory, including the pages that it shares with others since a fork.
     long residentBytes() {
         String[] pages = Linux.text("/proc/" + hostPid + "/statm").split(" ", 4);
         return pages.length < 4
                 ? 0
                 : (Long.parseLong(pages[1]) - Long.parseLong(pages[2])) * PAGE_BYTES;
+    }
+
+    /// The same with each page divided among the processes that share it. This is slow: the kernel walks all page tables.
+    long proportionalBytes() {
+        Matcher line = PSS_ANON.matcher(Linux.text("/proc/" + hostPid + "/smaps_rollup"));
+        return line.find() ? Long.parseLong(line.group(1)) << 10 : residentBytes();
     }
 
     boolean hasEnded(int milliseconds) {

@@ -39,6 +39,14 @@ public final class Processes {
         return alive.size() > 1;
     }
 
+    /// Whether they take more memory together. A page counts once, also if it is shared after `fork` or `vfork`.
+    boolean takeMoreThan(long bytes) {
+        Map<Long, LinuxProcess> bySpace = new HashMap<>();
+        alive.forEach(each -> bySpace.putIfAbsent(each.space, each));
+        return bySpace.values().stream().mapToLong(LinuxProcess::residentBytes).sum() > bytes
+                && bySpace.values().stream().mapToLong(LinuxProcess::proportionalBytes).sum() > bytes;
+    }
+
     /// The thread with this number; null if it has not made a call yet.
     @Nullable LinuxThread thread(int id) {
         return threads.get(id);

@@ -140,11 +140,7 @@ public abstract class Program extends Node {
 
     /// Ends a program that takes more than its machine has, as Linux does it.
     void checkMemory() {
-        long bytes = 0;
-        for (LinuxProcess each : processes.alive()) {
-            bytes += each.residentBytes();
-        }
-        if (bytes > MEMORY_BYTES) {
+        if (processes.takeMoreThan(MEMORY_BYTES)) {
             log("the program took more than 4 GiB of memory, and was killed");
             for (LinuxProcess each : processes.alive()) {
                 long unused = Linux.call(SystemCall.KILL, each.hostPid, SIGKILL, 0);
