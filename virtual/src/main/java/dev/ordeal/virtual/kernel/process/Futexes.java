@@ -275,12 +275,13 @@ public final class Futexes {
         Place from = word.place();
         Place to = second.place();
         int count = wake(from, most, FUTEX_BITSET_MATCH_ANY);
-        ArrayDeque<Waiter> queue = waiting.get(from);
-        for (int moved = 0; queue != null && moved < mostAtSecond && !queue.isEmpty(); moved++) {
+        ArrayDeque<Waiter> queue = waiting.getOrDefault(from, new ArrayDeque<>());
+        queue.removeIf(Waiter::isGone);
+        int moved = Math.clamp(mostAtSecond, 0, queue.size());
+        for (int i = 0; i < moved; i++) {
             waiting.computeIfAbsent(to, each -> new ArrayDeque<>()).add(queue.remove());
-            count++;
         }
-        return Result.of(count);
+        return Result.of(count + moved);
     }
 
     /// Changes the second word, wakes those at the first, and those at the second if it had a certain value.
