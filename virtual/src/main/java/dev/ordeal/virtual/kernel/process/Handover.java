@@ -18,7 +18,6 @@ import dev.ordeal.virtual.kernel.host.Ptrace;
 import dev.ordeal.virtual.kernel.host.Registers;
 import dev.ordeal.virtual.kernel.host.SeccompNotifier;
 import dev.ordeal.virtual.kernel.host.Waiting;
-import org.jspecify.annotations.Nullable;
 
 /// Gives a thread its answer, and waits until it stands still again: at its next call, in a loop, or where ptrace holds it.
 final class Handover {
@@ -124,8 +123,9 @@ final class Handover {
             } else if (ready != 0) {
                 program.lifecycle().reap(thread.process);
                 return false;
+            } else if (program.killIfOutOfMemory()) {
+                return false;
             } else {
-                program.checkMemory();
                 watchdog = watchdog == null ? new NoSyscallWatchdog(thread) : watchdog;
                 watchdog.tick();
                 if (watchdog.maySpin()) {
@@ -139,8 +139,8 @@ final class Handover {
         return true;
     }
 
-    void awaitTurn(@Nullable LinuxThread thread) {
-        if (thread != null && awaitCall(thread)) {
+    void awaitTurn(LinuxThread thread) {
+        if (!thread.isOver() && awaitCall(thread)) {
             thread.ready();
         }
     }

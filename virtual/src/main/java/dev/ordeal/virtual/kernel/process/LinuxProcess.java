@@ -1,7 +1,5 @@
 package dev.ordeal.virtual.kernel.process;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
 
 import dev.ordeal.virtual.kernel.fd.FdTable;
@@ -18,13 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// One process of a [Program]: an address space, descriptors and threads.
 public final class LinuxProcess {
     private static final int PAGE_BYTES = 4096;
     private static final long LONGEST_END = 60_000_000_000L;
- private static final Pattern PSS_ANON = Pattern.compile("Pss_Anon: *(\\d+) kB");
+    private static final Pattern PSS_ANON = Pattern.compile("Pss_Anon: *(\\d+) kB");
 
     public final Program program;
 

@@ -88,6 +88,9 @@ final class ProcessLifecycle {
         LinuxThread parent = process.vforkParent;
         process.vforkParent = null;
         resumeVforkParent(parent);
+        if (process.over) {
+            return false;
+        }
         LinuxThread first = processes.exec(thread);
         Tracee tracee = new Tracee(process.hostPid, process.hostPid);
         Map<Integer, Long> auxv = Preparation.auxv(tracee);
@@ -100,7 +103,7 @@ final class ProcessLifecycle {
         } else {
             shareMemory(first, vdso, Detours.of(tracee, auxv));
         }
-        handover.awaitTurn(first.isOver() ? null : first);
+        handover.awaitTurn(first);
         return false;
     }
 
@@ -204,10 +207,7 @@ final class ProcessLifecycle {
         if (process.over) {
             return;
         }
-        process.awaitEnd();
-        if (process.batch != null) {
-            int unused = process.batch.close();
-        }
+        awaitEnd(process);
         LinuxThread vforkParent = process.vforkParent;
         process.vforkParent = null;
         List<LinuxProcess> orphans = processes.children(process);
@@ -229,6 +229,26 @@ final class ProcessLifecycle {
             } else {
                 program.signals.afterSignal(each); // It may have asked for a signal at this moment.
             }
+        }
+    }
+
+    /// Kills all processes, and finishes the program.
+    void killAll() {
+        List<LinuxProcess> killed = processes.alive();
+        for (LinuxProcess each : killed) {
+            if (!each.hasEnded(0)) {
+                long unused = Linux.call(SystemCall.KILL, each.hostPid, SIGKILL, 0);
+            }
+        }
+        killed.reversed().forEach(ProcessLifecycle::awaitEnd);
+        killed.forEach(processes::markEnded);
+        program.finish();
+    }
+
+    private static void awaitEnd(LinuxProcess process) {
+        process.awaitEnd();
+        if (process.batch != null) {
+            int unused = process.batch.close();
         }
     }
 

@@ -44,7 +44,8 @@ public final class Processes {
         Map<Long, LinuxProcess> bySpace = new HashMap<>();
         alive.forEach(each -> bySpace.putIfAbsent(each.space, each));
         return bySpace.values().stream().mapToLong(LinuxProcess::residentBytes).sum() > bytes
-                && bySpace.values().stream().mapToLong(LinuxProcess::proportionalBytes).sum() > bytes;
+                && bySpace.values().stream().mapToLong(LinuxProcess::proportionalBytes).sum()
+                        > bytes;
     }
 
     /// The thread with this number; null if it has not made a call yet.

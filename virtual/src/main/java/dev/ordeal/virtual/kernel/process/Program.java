@@ -8,7 +8,6 @@ import static dev.ordeal.virtual.kernel.abi.Errno.EMFILE;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NONBLOCK;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
-import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
 
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
@@ -17,7 +16,6 @@ import dev.ordeal.virtual.kernel.fd.FdTable;
 import dev.ordeal.virtual.kernel.fd.FileDescription;
 import dev.ordeal.virtual.kernel.fd.Stdin;
 import dev.ordeal.virtual.kernel.host.Launcher;
-import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.SeccompNotifier;
 import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Events;
@@ -138,14 +136,15 @@ public abstract class Program extends Node {
         return arguments;
     }
 
-    /// Ends a program that takes more than its machine has, as Linux does it.
-    void checkMemory() {
-        if (processes.takeMoreThan(MEMORY_BYTES)) {
-            log("the program took more than 4 GiB of memory, and was killed");
-            for (LinuxProcess each : processes.alive()) {
-                long unused = Linux.call(SystemCall.KILL, each.hostPid, SIGKILL, 0);
-            }
+    /// Ends a program that takes more than its machine has, as Linux does it.    ///
+    /// @return whether it was killed
+    boolean killIfOutOfMemory() {
+        if (!processes.takeMoreThan(MEMORY_BYTES)) {
+            return false;
         }
+        log("the program took more than 4 GiB of memory, and was killed");
+        lifecycle.killAll();
+        return true;
     }
 
     // The world
@@ -277,15 +276,7 @@ public abstract class Program extends Node {
     @Override
     protected void crashed() {
         if (!over) {
-            List<LinuxProcess> killed = processes.alive();
-            for (LinuxProcess each : killed) {
-                long unused = Linux.call(SystemCall.KILL, each.hostPid, SIGKILL, 0);
-            }
-            for (LinuxProcess each : killed) {
-                each.awaitEnd();
-                processes.markEnded(each);
-            }
-            finish();
+            lifecycle.killAll();
         }
     }
 

@@ -60,8 +60,8 @@ public final class TimeSlice {
                 thread.ready();
                 return;
             }
-            if (++answered % CALLS_BETWEEN_LOOKS == 0) {
-                program.checkMemory();
+            if (++answered % CALLS_BETWEEN_LOOKS == 0 && program.killIfOutOfMemory()) {
+                return;
             }
             Result answer;
             try {
