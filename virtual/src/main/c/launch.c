@@ -10,6 +10,8 @@
 //   -a  its network address, a number of 32 bits in decimal
 //   -p  the process number after which the next ones are given
 //   -R  the files of an image, which take the place of the real file system; the program is root there, with few capabilities
+//   -W  the same, and the program can write them
+//   -n  the process that holds the overlays (see below), in whose namespaces ROOT and the sources are
 //   -b  shows SOURCE at TARGET, and lets the program write there; missing directories of TARGET are made where that is possible
 //   -r  the same, but the program can only read there
 //   -d  the directory in which the program starts
@@ -17,6 +19,11 @@
 // When everything is ready, descriptor 3 of the first process is a socket of the machine's network, and 4 is the filter. The first process
 // ends with the program's exit code, or with 128 and the number of the signal. What fails is written to the standard error, and ends it
 // with 125. When the program ends, its exit code is written there at once, as one byte: its children may live on.
+//
+// Overlays outlive programs, and all programs of a machine need the same mount of one. Two more forms see to that:
+//
+//   launch -s NUMBER -e NUMBER -H DIRECTORY            holds a mount namespace, with a tmpfs at DIRECTORY; writes a zero byte when it is ready
+//   launch -s NUMBER -e NUMBER -n NUMBER -O DIRECTORY  mounts `lower`, `upper` and `work` of DIRECTORY at `merged`, in that namespace
 #include <stddef.h>
 #include <stdint.h>
 
@@ -176,15 +183,20 @@ static void map_id(const char *file, long inside, long outside) {
 
 struct bind { const char *source, *target; int readonly; long tree; };
 
-// The mount that follows fails if this has.
-static void make_directories(char *path) {
+// What follows fails if this has.
+static void make_path(char *path, int is_directory) {
   for (char *at = path + 1; *at; at++)
     if (*at == '/') {
       *at = 0;
       call(__NR_mkdirat, AT_FDCWD, path, 0755);
       *at = '/';
     }
-  call(__NR_mkdirat, AT_FDCWD, path, 0755);
+  call(is_directory ? __NR_mkdirat : __NR_mknodat, AT_FDCWD, path, 0755);
+}
+
+static void make_readonly(long tree, const char *path, int flags) {
+  struct mount_attr readonly = {.attr_set = MOUNT_ATTR_RDONLY};
+  must("make the file system read-only", mount_setattr, tree, path, AT_EMPTY_PATH | flags, &readonly, sizeof readonly);
 }
 
 static void mount_proc(const char *at) { must("mount /proc", mount, "proc", at, "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, 0); }
@@ -198,14 +210,16 @@ static void enter_root(const char *root) {
   must("leave the real file system", umount2, ".", 2 /* MNT_DETACH */);
 }
 
-static void mounts(const char *root, struct bind *binds, int count) {
+static void mounts(const char *root, int is_writable, const char *directory, struct bind *binds, int count) {
   must("separate the file system", mount, 0, "/", 0, MS_REC | MS_PRIVATE, 0);
   for (int i = 0; i < count; i++)
     binds[i].tree = must_at("show ", binds[i].source, open_tree, AT_FDCWD, binds[i].source, OPEN_TREE_CLONE | AT_RECURSIVE);
-  struct mount_attr readonly = {.attr_set = MOUNT_ATTR_RDONLY};
-  must("make the file system read-only", mount_setattr, AT_FDCWD, "/", AT_RECURSIVE, &readonly, sizeof readonly);
-  if (root) enter_root(root);
-  else mount_proc("/proc");
+  if (root) {
+    enter_root(root);
+  } else {
+    make_readonly(AT_FDCWD, "/", AT_RECURSIVE);
+    mount_proc("/proc");
+  }
   // The terminals there are the user's. A machine without that directory has none to hide.
   long terminals = call(__NR_mount, "devpts", "/dev/pts", "devpts", MS_NOSUID | MS_NOEXEC, "ptmxmode=0666");
   if (terminals != -ENOENT) checked("mount /dev/pts", "", "mount", terminals);
@@ -213,14 +227,55 @@ static void mounts(const char *root, struct bind *binds, int count) {
     struct bind *each = &binds[i];
     long moved = call(__NR_move_mount, each->tree, "", AT_FDCWD, each->target, MOVE_MOUNT_F_EMPTY_PATH);
     if (moved < 0) {
-      make_directories((char *)each->target);
+      make_path((char *)each->target, call(__NR_faccessat, each->tree, ".", 0) != -ENOTDIR);
       moved = call(__NR_move_mount, each->tree, "", AT_FDCWD, each->target, MOVE_MOUNT_F_EMPTY_PATH);
     }
     checked("mount ", each->target, "move_mount", moved);
-    if (each->readonly)
-      must_at("protect ", each->target, mount_setattr, AT_FDCWD, each->target, AT_RECURSIVE, &readonly, sizeof readonly);
-    must("close a mount", close, each->tree);
+    if (each->readonly && !root) make_readonly(each->tree, "", AT_RECURSIVE);
   }
+  // In an image the sources are the run's own, so read-only ones may get mount points and the working directory first.
+  if (root) make_path((char *)directory, 1);
+  if (root && !is_writable) make_readonly(AT_FDCWD, "/", 0);
+  for (int i = 0; i < count; i++) {
+    if (binds[i].readonly && root) make_readonly(binds[i].tree, "", 0);
+    must("close a mount", close, binds[i].tree);
+  }
+}
+
+// --- The overlays ---
+
+// Ends when the supervisor does: then nobody reads the standard error any more.
+static int hold_overlays(const char *directory) {
+  long user = call(__NR_geteuid, 0), group = call(__NR_getegid, 0);
+  if (call(__NR_unshare, CLONE_NEWNS) < 0) {
+    must("make namespaces", unshare, CLONE_NEWNS | CLONE_NEWUSER);
+    must_put("/proc/self/setgroups", "deny");
+    map_id("/proc/self/uid_map", 0, user);
+    map_id("/proc/self/gid_map", 0, group);
+  }
+  must("separate the file system", mount, 0, "/", 0, MS_REC | MS_PRIVATE, 0);
+  must("mount a tmpfs", mount, "tmpfs", directory, "tmpfs", MS_NOSUID | MS_NODEV, "mode=700");
+  must_at("enter ", directory, chdir, directory);
+  must("hold the overlays", setsid, 0); // After Ctrl-C the supervisor still needs the files.
+  must("hold the overlays", write, 2, "", 1);
+  struct pollfd unread = {2, 0, 0};
+  must("hold the overlays", ppoll, &unread, 1, 0);
+  return 0;
+}
+
+static void join_overlays(long holder) {
+  long process = must("find the overlays", pidfd_open, holder);
+  long joined = call(__NR_setns, process, CLONE_NEWUSER | CLONE_NEWNS);
+  if (joined == -EINVAL) joined = call(__NR_setns, process, CLONE_NEWNS); // It has needed no user namespace.
+  checked("join the namespace of the overlays", "", "setns", joined);
+  must("find the overlays", close, process);
+}
+
+static int mount_overlay(const char *directory) {
+  must_at("enter ", directory, chdir, directory);
+  must("mount an overlay", mount, "overlay", "merged", "overlay", MS_NOSUID | MS_NODEV,
+       "lowerdir=lower,upperdir=upper,workdir=work,userxattr,index=off,volatile");
+  return 0;
 }
 
 // --- The network: an interface with the machine's addresses, and nothing behind it ---
@@ -490,6 +545,8 @@ static int start(int count, char **arguments) {
   const char *host = "node", *directory = "/", *last_process = 0, *filter = "", *root = 0;
   uint32_t address = 0;
   long supervisor = 0, output = 2;
+  const char *overlays = 0, *overlay = 0;
+  long holder = 0, is_writable = 0;
   static struct bind binds[MOUNTS];
   int bound = 0, at = 1;
   for (; at < count && arguments[at][0] == '-' && arguments[at][1] != '-'; at += 2) {
@@ -503,6 +560,10 @@ static int start(int count, char **arguments) {
       case 'p': last_process = value; break;
       case 'd': directory = value; break;
       case 'R': root = value; break;
+      case 'W': root = value; is_writable = 1; break;
+      case 'n': holder = number(value); break;
+      case 'H': overlays = value; break;
+      case 'O': overlay = value; break;
       case 'b':
       case 'r':
         if (bound == MOUNTS) misuse("a machine cannot show so many directories");
@@ -513,9 +574,12 @@ static int start(int count, char **arguments) {
     }
   }
   char **program = arguments + at + 1;
+  begin_afresh(output);
+  if (overlays) return hold_overlays(overlays);
+  if (holder) join_overlays(holder);
+  if (overlay) return mount_overlay(overlay);
   if (at + 1 >= count) misuse("there is no program to start");
 
-  begin_afresh(output);
   must("turn off address randomization", personality, ADDR_NO_RANDOMIZE); // It holds from the next execve on.
   long launcher = must("watch the launcher", pidfd_open, call(__NR_getpid, 0));
 
@@ -532,10 +596,10 @@ static int start(int count, char **arguments) {
   end_with(launcher);
   if (mapped) {
     must_put("/proc/self/setgroups", "deny");
-    map_id("/proc/self/uid_map", root ? 0 : user, user);
-    map_id("/proc/self/gid_map", root ? 0 : group, group);
+    map_id("/proc/self/uid_map", user, user);
+    map_id("/proc/self/gid_map", group, group);
   }
-  mounts(root, binds, bound);
+  mounts(root, is_writable, directory, binds, bound);
   must("name the machine", sethostname, host, length(host));
   network(address);
   // What programs ask sockets about their machine's interfaces, the kernel answers for the network in which a socket was made.

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Shell;
+import dev.ordeal.virtual.world.Disk;
 import dev.ordeal.virtual.world.World;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ final class ImageMachines {
     private final ClusterSpec spec;
     private final LinuxHost host;
     private final Map<String, Volumes> volumes = new ConcurrentSkipListMap<>();
+    private @Nullable ImageFiles files;
 
     ImageMachines(ClusterSpec spec, LinuxHost host) {
         this.spec = spec;
@@ -41,7 +43,7 @@ final class ImageMachines {
                     .host(node.name())
                     .aliases
                     .addAll(system.aliases(node));
-            addVolumes(node, system.container(node), spec.nodeDirectory(node));
+            addVolumes(node, system.container(node));
         }
     }
 
@@ -64,14 +66,25 @@ final class ImageMachines {
         }
     }
 
-    private void addVolumes(NodeId machine, Container container, Path directory) {
-        Path beside = host.beside(machine.name());
-        ClusterException.Work<Volumes> copying =
-                () -> new Volumes(container, directory.resolve("data"), beside);
+    private void addVolumes(NodeId machine, Container container) {
+        Disk disk = VirtualHost.simulation().world.net.host(machine.name()).disk;
+        ClusterException.Work<Volumes> mounting =
+                () -> {
+                    if (files == null) {
+                        files = new ImageFiles(spec, host, (FromImages) spec.system());
+                    }
+                    return files.attach(machine, container, disk);
+                };
         volumes.put(
                 machine.name(),
-                Machine.outside(
-                        () -> ClusterException.attempt("copy the volumes of " + machine, copying)));
+                Machine.outside(() -> ClusterException.attempt("mount the volumes", mounting)));
+    }
+
+    void closeFiles() {
+        if (files != null) {
+            Machine.outside(files::close).write(spec.directory());
+            files = null;
+        }
     }
 
     private void emptyTmpfs(NodeId machine) {
@@ -86,7 +99,7 @@ final class ImageMachines {
             return;
         }
         Path directory = host.beside(name + ".own");
-        addVolumes(name, job.container(), directory);
+        addVolumes(name, job.container());
         emptyTmpfs(name);
         Shell shell =
                 new SimulatedShell(

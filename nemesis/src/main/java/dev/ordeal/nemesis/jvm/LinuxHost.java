@@ -140,8 +140,8 @@ final class LinuxHost extends VirtualHost {
         super.close();
         if (!started.isEmpty()) {
             writeUsedFiles();
-            RefusedWrites.write(spec.directory(), UsedFiles.of(simulation().world.net).refused);
         }
+        images.closeFiles();
         Map<String, List<String>> nodesByEffect = new TreeMap<>();
         for (NodeId node : new TreeSet<>(started())) {
             for (String effect : machine(node).disk.strictEffects()) {

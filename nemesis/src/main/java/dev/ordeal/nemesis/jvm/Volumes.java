@@ -1,56 +1,93 @@
 package dev.ordeal.nemesis.jvm;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-
-import dev.ordeal.nemesis.cluster.ResultsDirectories;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.Container.Kind;
 import dev.ordeal.nemesis.system.Container.Volume;
+import dev.ordeal.virtual.kernel.host.Overlays;
 import dev.ordeal.virtual.kernel.process.Credentials;
 import dev.ordeal.virtual.kernel.process.RootFs;
 import dev.ordeal.virtual.kernel.process.RootFs.Mount;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Puts the volumes of a node's [Container] on its disk. They are copies, so that a run changes neither the image nor the user's files.
-/// To be used outside of the simulation, where files are real.
+/// The files of one machine's [Container]: its own layer over the image, and its mounts. To be used outside of the simulation, where files
+/// are real.
 final class Volumes {
-    /// A part of a program that has more is not copied for each node and run.
-    private static final int MOST_FILES = 200;
+    final String machine;
+    final Container container;
 
-    private static final long MOST_BYTES = 8L << 20;
+    /// For the volumes that belong to the record; null for a job, which has no directory there.
+    final @Nullable Path data;
 
-    /// A volume there is the usual way to keep the libraries of an image below a directory of the user. They are no data.
-    private static final Pattern LIBRARIES = Pattern.compile(".*/(node_modules|\\.?venv|vendor)");
-
-    private final Container container;
+    /// What the machine has beside that.
     private final Path beside;
+
+    private final Overlays overlays;
+    private final Path root;
     private final SortedMap<String, Mount> mounts = new TreeMap<>();
+
+    /// For the source of each mount, the volume of which it is a part.
+    private final Map<Path, Path> wholes = new TreeMap<>();
+
     private int starts;
 
-    /// @param data for the volumes that belong to the record
-    /// @param beside what the machine has beside that
-    Volumes(Container container, Path data, Path beside) throws IOException {
+    Volumes(
+            String machine,
+            Container container,
+            @Nullable Path data,
+            Path beside,
+            Overlays overlays)
+            throws IOException {
+        this.machine = machine;
         this.container = container;
+        this.data = data;
         this.beside = beside;
-        Path tmp = Files.createDirectories(beside).resolve("tmp");
-        copy(container.root().resolve("tmp"), tmp, "/tmp", Kind.PROGRAM);
-        Files.setAttribute(tmp, "unix:mode", 01777);
-        for (Volume volume : container.volumes()) {
-            if (volume.kind() != Kind.TMPFS) {
-                add(volume, volume.kind() == Kind.DATA ? data : beside.resolve("volumes"));
-            }
-        }
+        this.overlays = overlays;
+        root = overlays.ofImage(container.root());
+    }
+
+    /// Those that a [VolumeStore] must mount.
+    List<Volume> storedVolumes() {
+        return container.volumes().stream()
+                .filter(volume -> volume.kind() != Kind.TMPFS && !isPartOfRoot(volume))
+                .toList();
+    }
+
+    /// It needs no mount to be on the disk, and so files can be renamed out of it, as in a container.
+    private boolean isPartOfRoot(Volume volume) {
+        return volume.kind() == Kind.PROGRAM
+                && volume.source().equals(Path.of(container.root() + volume.target()));
+    }
+
+    /// A new place for the files of one of its volumes.
+    Path placeFor(Volume volume, boolean isData) throws IOException {
+        Path directory = isData && data != null ? data : beside.resolve("volumes");
+        return Files.createDirectories(directory).resolve(fileName(volume));
+    }
+
+    static String fileName(Volume volume) {
+        return volume.target().substring(1).replace("_", "__").replace('/', '_');
+    }
+
+    /// Where the machine's layer has a file of the unpacked image.
+    Path inRoot(Path ofImage) {
+        return root.resolve(container.root().relativize(ofImage));
+    }
+
+    /// @param whole the mount's source, or the volume of which that is a part
+    void mount(Mount mount, Path whole) {
+        mounts.put(mount.target(), mount);
+        wholes.put(mount.source(), whole);
     }
 
     /// Before each start of the node.
@@ -58,7 +95,9 @@ final class Volumes {
         Path directory = beside.resolve("tmpfs-" + ++starts);
         for (Volume volume : container.volumes()) {
             if (volume.kind() == Kind.TMPFS) {
-                add(volume, directory);
+                Path empty = Files.createDirectories(directory.resolve(fileName(volume)));
+                Files.setAttribute(empty, "unix:mode", 01777);
+                mounts.put(volume.target(), new Mount(empty, volume.target(), true));
             }
         }
         return this;
@@ -68,17 +107,50 @@ final class Volumes {
         return container.workingDirectory();
     }
 
-    /// The user's file of which the node has a copy at a path; empty if what is there comes from the image.
-    Optional<String> usersFile(String path) {
+    /// The innermost volume that has a path of the container.
+    Optional<Volume> volumeAt(String path) {
         return container.volumes().reversed().stream()
                 .filter(volume -> (path + "/").startsWith(volume.target() + "/"))
-                .findFirst()
+                .findFirst();
+    }
+
+    /// The user's file that the node has at a path; empty if what is there comes from the image.
+    Optional<String> usersFile(String path) {
+        return volumeAt(path)
                 .filter(volume -> !volume.source().startsWith(container.root()))
                 .map(volume -> volume.source() + path.substring(volume.target().length()));
     }
 
+    /// The path in the container for one of the supervisor; empty if the container does not have that file.
+    Optional<Path> pathOf(Path file) {
+        return Stream.concat(mounts.values().stream(), Stream.of(new Mount(root, "/", true)))
+                .filter(mount -> file.startsWith(mount.source()))
+                .findFirst()
+                .map(mount -> Path.of(mount.target()).resolve(mount.source().relativize(file)));
+    }
+
+    /// The supervisor's paths of what both have, and one of them can write.
+    List<Path> sharedWith(Volumes other) {
+        List<Path> shared = new ArrayList<>();
+        for (Mount own : mounts.values()) {
+            for (Mount others : other.mounts.values()) {
+                if (!own.isWritable() && !others.isWritable()) {
+                    continue;
+                }
+                if (own.source().startsWith(others.source())) {
+                    shared.add(own.source());
+                } else if (others.source().startsWith(own.source())) {
+                    shared.add(others.source());
+                }
+            }
+        }
+        return shared;
+    }
+
     RootFs rootFs() throws IOException {
-        makeMountPoints();
+        for (Map.Entry<Path, Path> source : wholes.entrySet()) {
+            requirePart(source.getKey(), source.getValue());
+        }
         Map<String, RootFs.Owner> owners = new HashMap<>();
         container
                 .owners()
@@ -86,133 +158,31 @@ final class Volumes {
                         owners.put(path, new RootFs.Owner(owner.uid(), owner.gid())));
         Credentials user =
                 Credentials.of(container.user().uid(), container.user().gid(), container.groups());
-        return new RootFs(container.root(), List.copyOf(mounts.values()), owners, user);
+        List<Path> onDisk = new ArrayList<>(List.of(root.resolve("tmp"), root.resolve("var/tmp")));
+        container.volumes().stream()
+                .filter(volume -> volume.source().startsWith(container.root()))
+                .forEach(volume -> onDisk.add(inRoot(volume.source())));
+        return new RootFs(
+                overlays,
+                new RootFs.Root(root, !container.isReadOnly(), onDisk),
+                List.copyOf(mounts.values()),
+                owners,
+                user);
     }
 
-    private void add(Volume volume, Path directory) throws IOException {
-        if (volume.kind() == Kind.DATA
-                && LIBRARIES.matcher(volume.target()).matches()
-                && Files.exists(volume.source())
-                && isLarge(volume.source())) {
-            mounts.put(volume.target(), new Mount(volume.source(), volume.target(), false));
-            return;
-        }
-        Path copy =
-                Files.createDirectories(directory)
-                        .resolve(volume.target().substring(1).replace("_", "__").replace('/', '_'));
-        boolean isEmpty = volume.kind() == Kind.TMPFS || !Files.exists(volume.source());
-        mounts.put(
-                volume.target(), new Mount(copy, volume.target(), volume.kind() != Kind.READ_ONLY));
-        if (isEmpty) {
-            Files.setAttribute(
-                    Files.createDirectory(copy),
-                    "unix:mode",
-                    volume.kind() == Kind.TMPFS ? 01777 : 0755);
-        } else {
-            copy(volume.source().toRealPath(), copy, volume.target(), volume.kind());
-        }
-    }
-
-    private void copy(Path from, Path to, String target, Kind kind) throws IOException {
-        if (Files.isSymbolicLink(from)) {
-            Files.createSymbolicLink(to, Files.readSymbolicLink(from));
-        } else if (Files.isRegularFile(from)) {
-            Files.setAttribute(Files.copy(from, to), "unix:mode", mode(from) | 0600);
-        } else if (Files.isDirectory(from)) {
-            Files.setAttribute(Files.createDirectories(to), "unix:mode", mode(from) | 0700);
-            for (Path entry : entries(from)) {
-                Path name = entry.getFileName();
-                copyPart(entry, to.resolve(name), target + "/" + name, kind);
-            }
-        }
-    }
-
-    private void copyPart(Path from, Path to, String target, Kind kind) throws IOException {
-        if (from.endsWith(".git")
-                || ResultsDirectories.isOne(from)
-                || targets().anyMatch(target::equals)) {
-            return;
-        }
-        boolean isOnTheWay =
-                Stream.concat(targets(), Stream.of(container.workingDirectory()))
-                        .anyMatch(other -> (other + "/").startsWith(target + "/"));
-        if (kind != Kind.DATA
-                && !isOnTheWay
-                && !Files.isSymbolicLink(from)
-                && (!Files.isReadable(from) || isLarge(from))) {
-            mounts.put(target, new Mount(from, target, false));
-        } else {
-            copy(from, to, target, kind);
-        }
-    }
-
-    private Stream<String> targets() {
-        return container.volumes().stream().map(Volume::target);
-    }
-
-    /// The image has them already, but not the copies that hide parts of it.
-    private void makeMountPoints() throws IOException {
-        for (Mount mount : mounts.values()) {
-            make(Path.of(mount.target()), Files.isDirectory(mount.source()));
-        }
-        make(Path.of(container.workingDirectory()), true);
-    }
-
-    private void make(Path target, boolean isDirectory) throws IOException {
-        for (Path above = target.getParent(); above != null; above = above.getParent()) {
-            Mount mount = mounts.get(above.toString());
-            if (mount != null && mount.source().startsWith(container.root())) {
-                return;
-            }
-            if (mount != null || above.equals(Path.of("/tmp"))) {
-                makeBelow(
-                        mount == null ? beside.resolve("tmp") : mount.source(),
-                        above.relativize(target),
-                        isDirectory);
-                return;
-            }
-        }
-    }
-
-    /// A link is not followed: here it would lead to the real machine.
-    private static void makeBelow(Path copy, Path names, boolean isDirectory) throws IOException {
-        Path path = copy;
-        for (Path name : names) {
+    /// Another container may have deleted a part of a volume, or made it a link, which here would lead to the real machine.
+    private void requirePart(Path part, Path whole) throws IOException {
+        Path path = whole;
+        for (Path name : whole.relativize(part)) {
             path = path.resolve(name);
             if (Files.isSymbolicLink(path)) {
-                return;
+                throw new IOException(
+                        "%s cannot mount %s: a service has replaced its source by a symbolic link"
+                                .formatted(machine, pathOf(part).orElseThrow()));
             }
             if (!Files.exists(path)) {
-                boolean isFile = !isDirectory && path.equals(copy.resolve(names));
-                Files.setAttribute(
-                        isFile ? Files.createFile(path) : Files.createDirectory(path),
-                        "unix:mode",
-                        0755);
+                Files.setAttribute(Files.createDirectory(path), "unix:mode", 0755);
             }
-        }
-    }
-
-    private static boolean isLarge(Path part) throws IOException {
-        try (Stream<Path> walk = Files.walk(part)) {
-            List<Path> files = walk.limit(MOST_FILES + 1).toList();
-            return files.size() > MOST_FILES
-                    || files.stream()
-                                    .filter(file -> Files.isRegularFile(file, NOFOLLOW_LINKS))
-                                    .mapToLong(file -> file.toFile().length())
-                                    .sum()
-                            > MOST_BYTES;
-        } catch (UncheckedIOException unreadable) {
-            return true; // Such as the data that a real container has left.
-        }
-    }
-
-    private static int mode(Path file) throws IOException {
-        return (int) Files.getAttribute(file, "unix:mode") & 01777;
-    }
-
-    private static List<Path> entries(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.toList();
         }
     }
 }

@@ -100,18 +100,8 @@ public final class ComposeFile {
         }
     }
 
-    /// Each node has its own disk, and all are in one network.
+    /// All nodes are in one network.
     private void noteSharing(ComposeService service) {
-        for (ServiceMount mount : service.mounts) {
-            int users =
-                    services.values().stream()
-                            .filter(other -> other.mounts.stream().anyMatch(mount::isSameData))
-                            .mapToInt(other -> other.count)
-                            .sum();
-            if (users > 1) {
-                service.ignored.add("sharing of the volume at " + mount.target());
-            }
-        }
         if (services.values().stream()
                 .anyMatch(other -> Collections.disjoint(networks(service), networks(other)))) {
             service.ignored.add("separate networks");

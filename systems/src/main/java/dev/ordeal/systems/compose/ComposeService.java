@@ -1,17 +1,14 @@
 package dev.ordeal.systems.compose;
 
-import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.systems.image.ImageSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -33,6 +30,7 @@ public final class ComposeService {
                     "user",
                     "volumes",
                     "tmpfs",
+                    "read_only",
                     "secrets",
                     "configs",
                     "ports",
@@ -95,6 +93,7 @@ public final class ComposeService {
     final List<String> healthcheck;
 
     final List<ServiceMount> mounts;
+    final boolean isReadOnly;
     final Map<String, Condition> dependencies = new LinkedHashMap<>();
 
     /// What it asks for, and does not get.
@@ -111,6 +110,7 @@ public final class ComposeService {
         entrypoint = keys.get("entrypoint").words();
         command = keys.get("command").words();
         workingDirectory = keys.get("working_dir").text();
+        isReadOnly = keys.get("read_only").isTrue();
         user = keys.get("user").text();
         healthcheck = healthcheck(keys.get("healthcheck"));
         mounts = ServiceMount.read(keys, file, ignored::add);
@@ -122,18 +122,7 @@ public final class ComposeService {
 
     /// Puts a directory on its disk with all that it has, be that from the image or from the user.
     public void addVolume(String directory) {
-        Path source =
-                mounts.stream()
-                        .filter(mount -> Path.of(directory).startsWith(mount.target()))
-                        .max(Comparator.comparing(ServiceMount::target))
-                        .flatMap(mount ->
-                                Optional.ofNullable(mount.source())
-                                        .map(users ->
-                                                users.resolve(
-                                                        Path.of(mount.target())
-                                                                .relativize(Path.of(directory)))))
-                        .orElse(null);
-        mounts.add(new ServiceMount(Container.Kind.DATA, source, "", directory));
+        ServiceMount.putOnDisk(directory, mounts);
     }
 
     private int count() {

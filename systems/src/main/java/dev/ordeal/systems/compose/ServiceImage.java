@@ -35,6 +35,9 @@ public final class ServiceImage {
     /// Each machine has these on its disk.
     private static final List<String> TEMPORARY = List.of("/tmp", "/var/tmp");
 
+    /// No unpacked image has files there.
+    private static final String EMPTY_DIRECTORY = "/proc";
+
     private final ComposeService service;
     private final ImageSource source;
     private final Set<Condition> conditions;
@@ -139,10 +142,13 @@ public final class ServiceImage {
         for (ServiceMount mount : service.mounts) {
             String target = image.resolve(mount.target());
             Path users = mount.source();
+            Path inImage = Path.of(image.root() + (mount.startsEmpty() ? EMPTY_DIRECTORY : target));
             add.accept(
-                    users == null
-                            ? ofImage(mount.kind(), target)
-                            : new Volume(mount.kind(), users, target));
+                    new Volume(
+                            mount.kind(),
+                            users == null ? inImage : users,
+                            target,
+                            mount.sharedAs()));
             if (users != null) {
                 owners.keySet().removeIf(path -> path.startsWith(target + "/"));
                 owners.put(target, user().ids());
@@ -160,7 +166,8 @@ public final class ServiceImage {
                 user().ids(),
                 user().groups(),
                 owners,
-                List.copyOf(volumes.values()));
+                List.copyOf(volumes.values()),
+                service.isReadOnly);
     }
 
     private Volume ofImage(Kind kind, String target) {

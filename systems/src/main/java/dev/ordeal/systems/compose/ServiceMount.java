@@ -1,9 +1,11 @@
 package dev.ordeal.systems.compose;
 
 import dev.ordeal.nemesis.system.Container.Kind;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -12,8 +14,14 @@ import org.jspecify.annotations.Nullable;
 /// An entry of a service's `volumes`, `tmpfs`, `secrets` or `configs`.
 ///
 /// @param source the user's file or directory; null: it has at first what the image has there
-/// @param volume its name, if it has one
-record ServiceMount(Kind kind, @Nullable Path source, String volume, String target) {
+/// @param volume its name, if it has one, perhaps with a path in it
+/// @param startsEmpty whether it gets nothing of the image (`nocopy`)
+record ServiceMount(
+        Kind kind, @Nullable Path source, String volume, String target, boolean startsEmpty) {
+    ServiceMount(Kind kind, @Nullable Path source, String volume, String target) {
+        this(kind, source, volume, target, false);
+    }
+
     /// @param file all of the compose file
     /// @param ignored takes what cannot be honoured
     static List<ServiceMount> read(Value service, Value file, Consumer<String> ignored) {
@@ -28,7 +36,12 @@ record ServiceMount(Kind kind, @Nullable Path source, String volume, String targ
             } else {
                 mounts.add(mount);
             }
-            if (file.get("volumes").get(mount.volume).map().keySet().stream()
+            if (file
+                    .get("volumes")
+                    .get(mount.volume.replaceFirst("/.*", ""))
+                    .map()
+                    .keySet()
+                    .stream()
                     .anyMatch(Set.of("external", "driver_opts")::contains)) {
                 ignored.accept("the content of the volume " + mount.volume);
             }
@@ -51,10 +64,16 @@ record ServiceMount(Kind kind, @Nullable Path source, String volume, String targ
         if (parts.length == 1) {
             return new ServiceMount(Kind.DATA, null, "", entry);
         }
-        boolean isReadOnly = parts.length == 3 && List.of(parts[2].split(",")).contains("ro");
+        List<String> options = parts.length == 3 ? List.of(parts[2].split(",")) : List.of();
+        boolean isReadOnly = options.contains("ro");
         return parts[0].matches("[./~].*")
                 ? bind(path(here, parts[0]), parts[1], isReadOnly)
-                : new ServiceMount(Kind.DATA, null, parts[0], parts[1]);
+                : new ServiceMount(
+                        isReadOnly ? Kind.READ_ONLY : Kind.DATA,
+                        null,
+                        parts[0],
+                        parts[1],
+                        options.contains("nocopy"));
     }
 
     private static ServiceMount ofMap(Value entry, Path here) {
@@ -63,7 +82,17 @@ record ServiceMount(Kind kind, @Nullable Path source, String volume, String targ
         return switch (entry.get("type").text()) {
             case "bind" -> bind(path(here, source), target, entry.get("read_only").isTrue());
             case "tmpfs" -> new ServiceMount(Kind.TMPFS, null, "", target);
-            default -> new ServiceMount(Kind.DATA, null, source, target);
+            default -> {
+                String subpath = entry.get("volume").get("subpath").text();
+                yield new ServiceMount(
+                        entry.get("read_only").isTrue() ? Kind.READ_ONLY : Kind.DATA,
+                        null,
+                        source.isEmpty() || subpath.isEmpty()
+                                ? source
+                                : source + Path.of("/", subpath).normalize(),
+                        target,
+                        !subpath.isEmpty() || entry.get("volume").get("nocopy").isTrue());
+            }
         };
     }
 
@@ -111,10 +140,36 @@ record ServiceMount(Kind kind, @Nullable Path source, String volume, String targ
         return source != null && Files.isRegularFile(source);
     }
 
-    /// Whether containers would see each other's data through the two. A directory with a program is taken to be only read.
-    boolean isSameData(ServiceMount other) {
-        return source == null
-                ? !volume.isEmpty() && volume.equals(other.volume)
-                : kind == Kind.DATA && source.equals(other.source);
+    /// The same for all mounts of the same files; empty if each container has its own.
+    String sharedAs() {
+        return source == null ? volume : withoutLinks(source.toAbsolutePath()).toString();
+    }
+
+    private static Path withoutLinks(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException missing) {
+            Path parent = path.getParent();
+            return parent == null ? path : withoutLinks(parent).resolve(path.getFileName());
+        }
+    }
+
+    /// Adds a mount for a directory of `compose.writable`, with the files that the other mounts or the image have there.
+    static void putOnDisk(String directory, List<ServiceMount> mounts) {
+        ServiceMount outer =
+                mounts.stream()
+                        .filter(mount -> Path.of(directory).startsWith(mount.target))
+                        .max(Comparator.comparing(ServiceMount::target))
+                        .orElse(new ServiceMount(Kind.DATA, null, "", directory));
+        Path below = Path.of(outer.target).relativize(Path.of(directory)).normalize();
+        mounts.add(
+                new ServiceMount(
+                        Kind.DATA,
+                        outer.source == null ? null : outer.source.resolve(below),
+                        outer.volume.isEmpty()
+                                ? ""
+                                : Path.of(outer.volume).resolve(below).toString(),
+                        directory,
+                        outer.startsEmpty));
     }
 }

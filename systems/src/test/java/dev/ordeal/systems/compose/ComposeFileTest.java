@@ -135,6 +135,34 @@ services:
     }
 
     @Test
+    void volumesAreSharedByTheirNameOrTheirRealPath() throws IOException {
+        Files.createSymbolicLink(
+                folder.resolve("link"), Files.createDirectory(folder.resolve("real")));
+        ComposeFile file =
+                read(
+"""
+services:
+  api:
+    image: app
+    read_only: true
+    volumes: ["v:/a:ro", "./link/new:/b", /c, {type: volume, source: v, target: /d, volume: {subpath: x/y}}]
+""");
+
+        Container container = image(file, "api").container();
+
+        assertThat(container.volumes())
+                .filteredOn(volume -> volume.target().length() == 2)
+                .map(volume -> volume.kind() + " " + volume.sharedAs())
+                .containsExactly(
+                        "READ_ONLY v",
+                        "DATA " + folder.toRealPath().resolve("real/new"),
+                        "DATA ",
+                        "DATA v/x/y");
+        assertThat(container.isReadOnly()).isTrue();
+        assertThat(file.notHonoured()).isEmpty();
+    }
+
+    @Test
     void dependenciesSayWhatIsAwaited() throws IOException {
         ComposeFile file =
                 read(
@@ -168,8 +196,7 @@ services:
 """)
                                 .notHonoured()
                                 .orElseThrow())
-                .endsWith(
-                        ": the volume /run/engine.sock (a); restart (a); sharing of the volume at /v (a, b); privileged (b)");
+                .endsWith(": the volume /run/engine.sock (a); restart (a); privileged (b)");
     }
 
     @Test

@@ -8,14 +8,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +27,14 @@ import org.jspecify.annotations.Nullable;
 public final class Disk {
     private final LongSupplier nanos;
     private final SplittableRandom random;
-    private final Map<Path, DiskFile> files = new TreeMap<>();
+    private SharedFiles shared = new SharedFiles(List.of());
+    private Map<Path, DiskFile> files = shared.files;
     private final Strictness strictness;
-    private final Names names;
+    final Names names;
+
+    Supplier<Set<String>> openFiles = Set::of;
+    private Predicate<Path> isDurable = path -> false;
+    private final Set<Path> syncedDurable = new TreeSet<>();
 
     /// Files that only seem to be on it.
     private final Set<Path> elsewhere = new HashSet<>();
@@ -123,12 +130,48 @@ public final class Disk {
         memory = folder;
     }
 
-    public boolean isInMemory(Path path) {
+    /// Makes each change of these files durable at once. The faults of the disk spare them.
+    public void keepDurable(Predicate<Path> paths) {
+        isDurable = paths;
+    }
+
+    /// Those of the [durable][#keepDurable] files that a program has synced, and so takes for data.
+    public List<Path> syncedDurableFiles() {
+        return List.copyOf(syncedDurable);
+    }
+
+    /// Whether a path is in memory, or durable.
+    public boolean isOffDisk(Path path) {
+        return isInMemory(path) || isDurable.test(path);
+    }
+
+    private boolean isInMemory(Path path) {
         return memory != null && path.startsWith(memory);
     }
 
     private boolean isElsewhere(Path path) {
-        return elsewhere.contains(path) || isInMemory(path);
+        return elsewhere.contains(path) || isOffDisk(path);
+    }
+
+    void share(SharedFiles with) {
+        shared = with;
+        files = with.files;
+    }
+
+    public boolean sharesFiles() {
+        return !shared.isEmpty();
+    }
+
+    /// Says who knows the paths that the machine's programs have open, for the power failure of a machine that [shares][SharedFiles] them.
+    public void askForOpenFiles(Supplier<Set<String>> paths) {
+        openFiles = paths;
+    }
+
+    private List<DiskFile> ownFiles() {
+        return files.values().stream()
+                .filter(file -> file.disks.contains(this))
+                .distinct()
+                .toList();
     }
 
     /// Whether writes need [#checkWrite], or take longer.
@@ -175,8 +218,9 @@ public final class Disk {
         Map<Path, Long> sizes = new TreeMap<>();
         List<String> lost = new ArrayList<>();
         work(() -> {
+            shared.beforePowerFailure(this);
             names.writePart(nanos.getAsLong(), kept, random);
-            for (DiskFile file : new LinkedHashSet<>(files.values())) {
+            for (DiskFile file : ownFiles()) {
                 file.age();
                 if (Files.isRegularFile(file.path) && file.isDirty()) {
                     sizes.put(file.path, Files.size(file.path));
@@ -184,7 +228,7 @@ public final class Disk {
                 }
                 file.close();
             }
-            files.clear();
+            files.values().removeIf(file -> file.disks.contains(this));
             emptyMemory();
             int undone = names.undo(kept);
             // Without its name, nothing of a file is left.
@@ -234,6 +278,8 @@ public final class Disk {
             }
             files.put(path, known);
         }
+        known.disks.add(this);
+        known.strictness = strictness;
         return known;
     }
 
@@ -259,6 +305,7 @@ public final class Disk {
             return;
         }
         work(() -> {
+            shared.beforeUse(this, path);
             if (Files.isRegularFile(path)) {
                 DiskFile file = file(path);
                 if (truncates) {
@@ -353,6 +400,7 @@ public final class Disk {
     /// A file is about to be cut, or to grow by zeros.
     public void beforeTruncate(DiskFile file, long length) {
         work(() -> {
+            shared.beforeUse(this, file.path);
             DiskFile.Cut cut = file.beforeTruncate(length);
             if (cut != null) {
                 names.truncate(nanos.getAsLong(), file.path, cut);
@@ -364,6 +412,7 @@ public final class Disk {
     public void beforeSyncedWrite(DiskFile file, long from, long to) {
         work(() -> {
             file.beforeSyncedWrite(from, to);
+            noteIfDurable(file);
             if (!file.isElsewhere) {
                 syncNames(file);
             }
@@ -374,13 +423,17 @@ public final class Disk {
     public void sync() {
         work(() -> {
             for (DiskFile file : files.values()) {
-                file.sync();
+                if (file.disks.contains(this) || shared.contains(file.path)) {
+                    file.sync();
+                }
             }
+            shared.commitOthers(this, shared::contains);
             syncNames();
         });
     }
 
     public void fsync(DiskFile file) {
+        noteIfDurable(file);
         if (isInMemory(file.path)) {
             return;
         }
@@ -406,6 +459,12 @@ public final class Disk {
         });
     }
 
+    private void noteIfDurable(DiskFile file) {
+        if (file.isElsewhere && isDurable.test(file.path)) {
+            syncedDurable.add(file.path);
+        }
+    }
+
     private void syncNames() throws IOException {
         if (names.sync()) {
             crashPoint.comes();
@@ -414,6 +473,7 @@ public final class Disk {
 
     /// Makes the names safe that a sync of this file or directory covers.
     private void syncNames(DiskFile file) throws IOException {
+        shared.beforeUse(this, file.path);
         if (!strictness.isOn || names.isEmpty()) {
             syncNames();
             return;
@@ -438,6 +498,7 @@ public final class Disk {
 
     /// A program syncs a part of a file that is its memory.
     public void msync(DiskFile file, long from, long to) {
+        noteIfDurable(file);
         if (isInMemory(file.path)) {
             return;
         }
@@ -451,23 +512,33 @@ public final class Disk {
     public void beforeCreate(Path path) {
         work(() -> {
             if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !isElsewhere(path)) {
+                shared.beforeUse(this, path);
                 names.create(nanos.getAsLong(), path);
             }
         });
+    }
+
+    /// A Unix socket is about to get a name. That is in no journal, because programs make it anew.
+    public void beforeBind(Path path) {
+        work(() -> shared.beforeUse(this, path));
     }
 
     /// A file is about to get another name.
     public void beforeLink(Path from, Path to) {
         boolean isNew = !Files.exists(to, LinkOption.NOFOLLOW_LINKS);
         beforeCreate(to);
-        if (isNew && Files.isRegularFile(from, LinkOption.NOFOLLOW_LINKS) && !isElsewhere(from)) {
+        if (isNew
+                && Files.isRegularFile(from, LinkOption.NOFOLLOW_LINKS)
+                && !isElsewhere(from)
+                && !isOffDisk(to)) {
             files.put(to, file(from));
         }
     }
 
     public void beforeUnlink(Path path) {
         work(() -> {
-            if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !isInMemory(path)) {
+            if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !isOffDisk(path)) {
+                shared.beforeUse(this, path);
                 names.unlink(nanos.getAsLong(), path, takeName(path));
             }
         });
@@ -504,6 +575,12 @@ public final class Disk {
                     || areOneFile(from, to)) {
                 return;
             }
+            shared.beforeUse(this, from);
+            shared.beforeUse(this, to);
+            if (isDurable.test(to)) {
+                leaveDisk(from, to);
+                return;
+            }
             DiskFile moved = files.get(from);
             if (moved != null && Files.exists(to)) {
                 if (strictness.isOn) {
@@ -517,10 +594,29 @@ public final class Disk {
         });
     }
 
+    /// A file or a folder moves to where everything is durable.
+    private void leaveDisk(Path from, Path to) throws IOException {
+        names.commitUpToLast(changed -> changed.startsWith(from));
+        for (DiskFile file : move(from, to).values()) {
+            file.close();
+            file.isElsewhere = true;
+        }
+        files.values().removeIf(file -> file.isElsewhere);
+    }
+
     /// Two files or folders have changed places. Unlike a rename, that does not bring their bytes to the disk first.
     public void afterExchange(Path one, Path other) {
-        if (!isInMemory(one)) {
-            work(() -> names.afterExchange(nanos.getAsLong(), one, other));
+        if (isOffDisk(one) || isOffDisk(other)) {
+            work(() -> {
+                leaveDisk(one, other);
+                leaveDisk(other, one);
+            });
+        } else {
+            work(() -> {
+                shared.beforeUse(this, one);
+                shared.beforeUse(this, other);
+                names.afterExchange(nanos.getAsLong(), one, other);
+            });
             Map<Path, DiskFile> moved = move(one, other);
             moved.putAll(move(other, one));
             files.putAll(moved);
@@ -545,10 +641,16 @@ public final class Disk {
         return moved;
     }
 
+    /// The run is over. Closes all real files, also the deleted ones that a power failure might have brought back.
+    public void release() {
+        work(names::discard);
+        closeFiles();
+    }
+
     /// The processes that wrote are gone.
     public void closeFiles() {
         work(() -> {
-            for (DiskFile file : files.values()) {
+            for (DiskFile file : ownFiles()) {
                 file.close();
             }
         });

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -53,7 +55,12 @@ public final class DiskFile {
 
     private final LongSupplier nanos;
     private final SplittableRandom random;
-    private final Strictness strictness;
+
+    /// That of the disk that has used it last.
+    Strictness strictness;
+
+    /// Those whose power failure hits it. Only a [shared][SharedFiles] file has several.
+    final Set<Disk> disks = new HashSet<>(2);
 
     /// Where it is; a rename moves it.
     Path path;
@@ -345,6 +352,15 @@ public final class DiskFile {
     ///
     /// @param kept how much of what is not safe reached the disk all the same, from 0 to 1
     void restore(File file, double kept) throws IOException {
+        // A program may write a file whose mode does not let an ordinary user do so.
+        boolean wasReadOnly = !file.canWrite() && file.setWritable(true);
+        rollBack(file, kept);
+        if (wasReadOnly) {
+            file.setWritable(false);
+        }
+    }
+
+    private void rollBack(File file, double kept) throws IOException {
         // Nothing that followed a cut is there without it. The journal may be ahead of all data.
         boolean losesAll =
                 !cuts.isEmpty()

@@ -110,6 +110,12 @@ final class Names {
         }
     }
 
+    void discard() throws IOException {
+        while (!changes.isEmpty()) {
+            forget(changes.removeFirst());
+        }
+    }
+
     /// Notices that the journal has been written.
     private void age(long now) throws IOException {
         long committed = now - (strictness.isOn ? STRICT_COMMIT_NANOS : COMMIT_NANOS);
@@ -213,6 +219,20 @@ final class Names {
             return exchanged.path.resolve(exchanged.other.relativize(name));
         }
         return name;
+    }
+
+    /// Commits the journal up to the last change of one of these names.
+    void commitUpToLast(Predicate<Path> names) throws IOException {
+        int count = changes.size();
+        for (Change change : changes.reversed()) {
+            if (names.test(change.path())
+                    || (change instanceof Renamed renamed && names.test(renamed.from))
+                    || (change instanceof Exchanged exchanged && names.test(exchanged.other))) {
+                break;
+            }
+            count--;
+        }
+        boolean unused = commit(count);
     }
 
     /// Commits the journal up to the last truncation of a file, under whichever name that was.

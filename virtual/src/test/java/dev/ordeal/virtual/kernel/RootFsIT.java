@@ -2,15 +2,22 @@ package dev.ordeal.virtual.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.virtual.kernel.host.Overlays;
 import dev.ordeal.virtual.kernel.process.Credentials;
 import dev.ordeal.virtual.kernel.process.RootFs;
 import dev.ordeal.virtual.kernel.process.RootFs.Mount;
+import dev.ordeal.virtual.world.Disk;
+import dev.ordeal.virtual.world.SharedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +33,10 @@ final class RootFsIT {
     @TempDir private Path folder;
     private Path root;
     private SimulatedMachines machines;
+    private Overlays overlays;
+    private final List<Mount> mounts = new ArrayList<>();
+    private final Map<String, RootFs> images = new HashMap<>();
+    private boolean isWritable = true;
 
     @BeforeEach
     void image() throws IOException {
@@ -46,7 +57,6 @@ final class RootFsIT {
                         "dev/urandom")) {
             Files.createFile(root.resolve(file));
         }
-        List<Mount> mounts = new ArrayList<>();
         mounts.add(new Mount(Files.createDirectory(folder.resolve("data")), "/data", true));
         for (String programs : List.of("/usr", "/bin", "/lib", "/lib64")) {
             if (Files.exists(Path.of(programs))) {
@@ -54,32 +64,149 @@ final class RootFsIT {
                 mounts.add(new Mount(Path.of(programs), programs, false));
             }
         }
-        machines.image =
-                new RootFs(
-                        root,
-                        mounts,
-                        Map.of("/app", new RootFs.Owner(8, 9)),
-                        Credentials.of(0, 0, List.of()));
+        overlays = new Overlays(folder.resolve("overlays"));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        overlays.close();
+    }
+
+    private LinuxProgram start(String machine, String script) throws IOException {
+        if (!images.containsKey(machine)) {
+            Path files = overlays.ofImage(root);
+            RootFs.Root own = new RootFs.Root(files, isWritable, List.of(files.resolve("app")));
+            images.put(
+                    machine,
+                    new RootFs(
+                            overlays,
+                            own,
+                            mounts,
+                            Map.of("/app", new RootFs.Owner(8, 9)),
+                            Credentials.of(0, 0, List.of())));
+        }
+        machines.image = images.get(machine);
+        return machines.start(machine, List.of("/bin/sh", "-c", script));
     }
 
     private List<String> run(String script) throws IOException, InterruptedException {
         machines.printed.clear();
-        machines.run(machines.start("one", List.of("/bin/sh", "-c", script)));
+        machines.run(start("one", script));
         return machines.printed;
     }
 
+    private Disk disk(String machine) {
+        return machines.world.net.host(machine).disk;
+    }
+
+    private SharedFiles shareData() {
+        SharedFiles shared = new SharedFiles(List.of(folder.resolve("data")));
+        shared.add(disk("one"));
+        shared.add(disk("two"));
+        return shared;
+    }
+
+    /// Runs a script until the power fails, after a second.
+    private void runAndLosePower(String script) throws IOException, InterruptedException {
+        LinuxProgram program = start("one", script + "; sleep 9");
+        var unused =
+                machines.world.after(
+                        Duration.ofSeconds(1).toNanos(),
+                        () -> {
+                            machines.world.crash(program);
+                            disk("one").losePower(0);
+                        });
+        machines.run(program);
+    }
+
     @Test
-    void theImageIsTheRootAndRefusedWritesAreNamed() throws Exception {
+    void theProgramsOfAMachineWriteToOneLayerOverTheImage() throws Exception {
+        machines.run(
+                start("one", "until [ -e /new ]; do sleep 1; done; cat /app/main"),
+                start(
+                        "one",
+                        "sleep 2; echo changed >/app/main; rm -r /var; mkdir /var /new; ls /var"),
+                start("two", "sleep 5; cat /app/main; ls /var"));
+
+        assertThat(machines.printed).containsExactly("changed", "tmp");
+        assertThat(root.resolve("app/main")).isEmptyFile();
+        assertThat(root.resolve("new")).doesNotExist();
+    }
+
+    @Test
+    void aReadOnlyRootLeavesTheVolumesWritable() throws Exception {
+        isWritable = false;
+
         assertThat(
                         run(
-                                "exec 2>/dev/null; ls /etc; echo >/app/main; mkdir /app/new /app; rm -f /app/other; echo kept >/data/file"))
-                .map(line -> line.replaceFirst(",.*", ""))
-                .containsExactly(
-                        "hosts",
-                        "ordeal: the program wants to write /app/main",
-                        "ordeal: the program wants to write /app/new");
-        assertThat(root.resolve("app/main")).isEmptyFile();
-        assertThat(folder.resolve("data/file")).hasContent("kept");
+                                "for d in /etc /tmp /app /data /dev/shm; do touch $d/x 2>/dev/null && echo $d; done"))
+                .containsExactly("/data", "/dev/shm");
+    }
+
+    @Test
+    void aFileOfTheImageKeepsItsInodeAndTimeWhenItIsCopiedUp() throws Exception {
+        Path file =
+                Files.createLink(
+                        root.resolve("var/tmp/file"), Files.createFile(folder.resolve("layer")));
+        Files.setLastModifiedTime(file, FileTime.fromMillis(7_000));
+
+        List<String> lines =
+                run(
+                        """
+                        stat -c '%i %Y %h' /var/tmp/file
+                        python3 -Bc 'import os; os.rename("/var", "/moved")'
+                        ln /moved/tmp/file /link
+                        stat -c '%i %Y %h' /link
+                        """);
+
+        String inode = lines.getFirst().replaceFirst(" .*", "");
+        assertThat(lines).containsExactly(inode + " 7 1", inode + " 7 2");
+    }
+
+    @Test
+    void aPowerFailureHitsOnlyThePartsOfTheImageThatAreOnTheDisk() throws Exception {
+        Files.writeString(root.resolve("app/old"), "old\n");
+
+        runAndLosePower(
+                "echo a >/etc/a; sync /etc/a; echo b >/app/b; mv /app/b /etc; echo c >/etc/c; echo lost | tee /app/main >/app/new; rm /app/old");
+
+        assertThat(run("cat /etc/? /app/*; ls /app"))
+                .containsExactly("a", "b", "c", "old", "main", "old");
+        assertThat(disk("one").syncedDurableFiles()).singleElement().asString().endsWith("/etc/a");
+    }
+
+    @Test
+    void machinesShareTheLocksFifosSocketsAndOwnersOfAVolume() throws Exception {
+        shareData();
+        String socket = "python3 -Bc 'import socket; s = socket.socket(socket.AF_UNIX); %s'";
+
+        machines.run(
+                start(
+                        "one",
+                        "cd /data; mkfifo fifo; chown 5 fifo; flock lock sh -c 'sleep 2; echo first'; echo piped >fifo; "
+                                + socket.formatted(
+                                        "s.bind(\"s\"); s.listen(); s.accept()[0].send(b\"sent\")")),
+                start(
+                        "two",
+                        "cd /data; sleep 1; flock lock echo second; cat fifo; stat -c %u fifo; sleep 1; "
+                                + socket.formatted("s.connect(\"s\"); print(s.recv(9).decode())")));
+
+        assertThat(machines.printed).containsExactly("first", "second", "piped", "5", "sent");
+    }
+
+    @Test
+    void aPowerFailureSparesWhatAnotherMachineHasOpenOrHasSynced() throws Exception {
+        SharedFiles shared = shareData();
+        start(
+                "two",
+                "cd /data; sleep 0.5; sync synced; echo two >dir/own; exec 3<open; sleep 2; grep -r . | sort");
+
+        runAndLosePower(
+                "cd /data; mkdir dir; for f in closed synced open late; do echo one >$f; done");
+
+        assertThat(machines.printed).containsExactly("dir/own:two", "open:one", "synced:one");
+        assertThat(folder.resolve("data/late")).doesNotExist();
+        assertThat(shared.spared()).containsExactly(folder.resolve("data/open"));
     }
 
     @Test

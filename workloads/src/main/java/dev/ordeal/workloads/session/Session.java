@@ -13,8 +13,8 @@ import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.jvm.ChangedFiles;
+import dev.ordeal.nemesis.jvm.FileNotes;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
-import dev.ordeal.nemesis.jvm.RefusedWrites;
 import dev.ordeal.nemesis.sim.VirtualTime;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -354,7 +354,7 @@ public final class Session {
         List<String> sentences = new ArrayList<>(reservations(possible.spec()));
         DiskNotes.kind(possible).ifPresent(sentences::add);
         ChangedFiles.sentence(directory.nodes()).ifPresent(sentences::add);
-        RefusedWrites.sentence(directory.nodes()).ifPresent(sentences::add);
+        sentences.addAll(FileNotes.sentences(directory.nodes()));
         sentences.addAll(more);
         directory.write(facts(possible.spec(), 0, sentences));
     }

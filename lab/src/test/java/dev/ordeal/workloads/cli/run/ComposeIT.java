@@ -133,7 +133,7 @@ final class ComposeIT {
                 "seed: {condition: service_completed_successfully}");
         Files.writeString(
                 compose,
-                "  seed: {image: shop-redis, entrypoint: [sh, -c, 'touch /etc/x; redis-cli -h db incr seeded'], links: ['redis:db']}\n",
+                "  seed: {image: shop-redis, entrypoint: [sh, -c, 'touch /etc/x; sync /etc/x; redis-cli -h db incr seeded'], links: ['redis:db']}\n",
                 StandardOpenOption.APPEND);
 
         assertThat(
@@ -141,7 +141,7 @@ final class ComposeIT {
                                 directory,
                                 Map.of("FIXES", "fence,dedupe"),
                                 RUN + "--faults power:redis,kill:api --seed 1"))
-                .contains("these writes were refused: /etc/x (seed)")
+                .contains("have no effect: /etc/x (seed)")
                 .endsWith("exit code 0");
         assertThat(Files.readAllLines(directory.resolve("results/latest/nodes/seed.log")))
                 .contains("1")

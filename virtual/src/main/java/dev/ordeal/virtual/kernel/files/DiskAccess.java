@@ -56,7 +56,7 @@ public final class DiskAccess {
 
     public DiskAccess(Program program) {
         this.program = program;
-        view = MachineFiles.of(program.host).view;
+        view = MachineFiles.of(program).view;
     }
 
     /// A slow disk takes longer for each write and each sync.
@@ -95,7 +95,7 @@ public final class DiskAccess {
     OpenFile opened(Path path, long flags) {
         DiskFile onDisk = program.disk.opened(path);
         return new OpenFile(
-                HostFiles.inode(path),
+                view.inodes.of(path),
                 onDisk,
                 (flags & O_APPEND) != 0,
                 (flags & O_DSYNC) != 0,
@@ -201,7 +201,7 @@ public final class DiskAccess {
     Result fsync(OpenFile file) {
         if (program.disk.dropsPagesOf(file.disk())) {
             lookUpOpenFiles();
-        } else if (program.disk.isFailing()) {
+        } else if (program.disk.failsWriteThrough(file.disk())) {
             return EIO;
         }
         program.disk.fsync(file.disk());

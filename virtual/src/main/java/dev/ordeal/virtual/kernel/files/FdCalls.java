@@ -187,7 +187,7 @@ public final class FdCalls {
 
     public Result inotify_init1(LinuxThread thread, int flags) {
         Inotify inotify = new Inotify();
-        program.machine.add(inotify);
+        program.inotifies.add(inotify);
         return program.openNew(thread, inotify, flags);
     }
 }

@@ -59,11 +59,16 @@ final class FileView {
     private static final Scratch NAMES = new Scratch(64 << 10);
 
     final Owners owners = new Owners();
+    final Inodes inodes;
     private final Map<Inode, Times> times = new HashMap<>();
     private final Map<Inode, Integer> numbers = new HashMap<>();
     private final Map<Long, List<Entry>> listings = new HashMap<>();
     private final Map<Inode, Path> laterNames = new HashMap<>();
     private int nextNumber = FIRST_NUMBER;
+
+    FileView(Inodes inodes) {
+        this.inodes = inodes;
+    }
 
     // What a program asks
 
@@ -77,12 +82,13 @@ final class FileView {
         }
         byte[] bytes = STATUS.bytes(Stat.SIZE);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        Inode inode = new Inode(status.getLong(Stat.ST_DEV), status.getLong(Stat.ST_INO));
-        Times at = times(inode, origin, nanos(status, Stat.ST_MTIM));
+        Inode real = new Inode(status.getLong(Stat.ST_DEV), status.getLong(Stat.ST_INO));
+        Inode inode = inodes.of(process.program.paths, origin.path, real);
+        Times at = times(inode, origin, mtime(process, origin, nanos(status, Stat.ST_MTIM)));
         status.putLong(Stat.ST_DEV, 1).putLong(Stat.ST_INO, number(inode, origin));
         if (origin.isSimulated || isInImage(process)) {
             int mode = status.getInt(Stat.ST_MODE);
-            status.putInt(Stat.ST_NLINK, links(origin, mode, status.getInt(Stat.ST_NLINK)));
+            status.putInt(Stat.ST_NLINK, links(inode, origin, mode, status.getInt(Stat.ST_NLINK)));
             status.putInt(Stat.ST_BLKSIZE, BLOCK_BYTES);
             putSize(status, mode, Stat.ST_SIZE, Stat.ST_BLOCKS);
         }
@@ -110,13 +116,14 @@ final class FileView {
         }
         byte[] bytes = STATUS.bytes(Statx.SIZE);
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        Inode inode = HostFiles.inode(file);
-        Times at = times(inode, origin, nanos(status, Statx.STX_MTIME));
+        Inode inode = inodes.of(process.program.paths, origin.path, HostFiles.inode(file));
+        Times at = times(inode, origin, mtime(process, origin, nanos(status, Statx.STX_MTIME)));
         status.putLong(Statx.STX_INO, number(inode, origin)).putLong(Statx.STX_MNT_ID, 1);
         status.putInt(Statx.STX_DEV_MAJOR, 0).putInt(Statx.STX_DEV_MINOR, 1);
         if (origin.isSimulated || isInImage(process)) {
             int mode = status.getShort(Statx.STX_MODE);
-            status.putInt(Statx.STX_NLINK, links(origin, mode, status.getInt(Statx.STX_NLINK)));
+            status.putInt(
+                    Statx.STX_NLINK, links(inode, origin, mode, status.getInt(Statx.STX_NLINK)));
             status.putInt(Statx.STX_BLKSIZE, BLOCK_BYTES);
             putSize(status, mode, Statx.STX_SIZE, Statx.STX_BLOCKS);
         }
@@ -130,9 +137,8 @@ final class FileView {
     }
 
     /// Those of a directory differ between file systems, and in `/proc` they count real processes. 1 means that they are not counted.
-    /// A file of an image has a name in each image that shares it.
-    private static int links(Origin origin, int mode, int real) {
-        return (mode & S_IFMT) == S_IFDIR || !origin.isSimulated ? 1 : real;
+    private int links(Inode inode, Origin origin, int mode, int real) {
+        return (mode & S_IFMT) == S_IFDIR ? 1 : inodes.links(inode, origin.path, real);
     }
 
     private static boolean isInImage(LinuxProcess process) {
@@ -154,6 +160,12 @@ final class FileView {
         }
         status.putInt(at, process.users().seen(status.getInt(at)));
         status.putInt(at + 4, process.groups().seen(status.getInt(at + 4)));
+    }
+
+    /// An image also changes without a call that gives the file a virtual time, such as by a new mount point or a write to mapped memory.
+    private static long mtime(LinuxProcess process, Origin origin, long real) {
+        RootFs image = process.program.paths.image;
+        return image != null && image.overlays().isRecent(real) ? origin.usual : real;
     }
 
     private static long nanos(ByteBuffer from, int at) {
@@ -228,7 +240,7 @@ final class FileView {
         long key = (long) process.hostPid << Integer.SIZE | fd;
         List<Entry> entries = listings.get(key);
         if (position == 0 || entries == null) {
-            entries = read(directory);
+            entries = read(process.program.paths, directory);
             listings.put(key, entries);
         }
         ByteBuffer out =
@@ -258,7 +270,16 @@ final class FileView {
         return Result.of(out.position());
     }
 
-    private static List<Entry> read(int directory) {
+    private static String pathOf(String directory, String entry) {
+        return switch (entry) {
+            case "." -> directory;
+            case ".." -> directory.substring(0, Math.max(1, directory.lastIndexOf('/')));
+            default -> (directory.equals("/") ? "" : directory) + "/" + entry;
+        };
+    }
+
+    private List<Entry> read(Paths paths, int directory) {
+        String path = Linux.readlink("/proc/self/fd/" + directory);
         long unused = Linux.call(SystemCall.LSEEK, directory, 0, SEEK_SET);
         long device = HostFiles.inode(directory).device();
         List<Entry> entries = new ArrayList<>();
@@ -273,7 +294,9 @@ final class FileView {
                     end++;
                 }
                 byte[] name = Arrays.copyOfRange(part.array(), at + Dirent64.D_NAME, end);
-                Inode inode = new Inode(device, part.getLong(at));
+                String entry = pathOf(path, new String(name, StandardCharsets.UTF_8));
+                Inode inode =
+                        inodes.ofEntry(paths, path, entry, new Inode(device, part.getLong(at)));
                 String text = new String(name, StandardCharsets.ISO_8859_1);
                 entries.add(new Entry(text, part.get(at + Dirent64.D_TYPE), inode, name));
             }

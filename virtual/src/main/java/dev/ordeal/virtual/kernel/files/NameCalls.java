@@ -1,11 +1,13 @@
 package dev.ordeal.virtual.kernel.files;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.kernel.abi.Errno.EBUSY;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Errno.ENXIO;
 import static dev.ordeal.virtual.kernel.abi.Errno.EOPNOTSUPP;
 import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
 import static dev.ordeal.virtual.kernel.abi.Errno.EROFS;
+import static dev.ordeal.virtual.kernel.abi.Errno.EXDEV;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_REMOVEDIR;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_SYMLINK_FOLLOW;
@@ -29,8 +31,10 @@ import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.Program;
+import dev.ordeal.virtual.kernel.process.RootFs;
 import dev.ordeal.virtual.world.Disk;
 import dev.ordeal.virtual.world.ErrorCode;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +53,7 @@ public final class NameCalls {
     public NameCalls(Program program) {
         this.program = program;
         paths = program.paths;
-        MachineFiles machine = MachineFiles.of(program.host);
+        MachineFiles machine = MachineFiles.of(program);
         view = machine.view;
         pipes = machine.pipes;
         disk = program.disk;
@@ -135,13 +139,21 @@ public final class NameCalls {
         boolean creates = (flags & O_CREAT) != 0;
         boolean onlyNew = creates && (flags & O_EXCL) != 0;
         String found = Paths.resolved(thread.process, name, !onlyNew && (flags & O_NOFOLLOW) == 0);
-        Path path = paths.onDisk(found);
+        boolean isSpecial = HostFiles.isPipeOrDevice(thread.process.hostPid, found);
+        if (!changes && !isSpecial && paths.isOnDisk(found)) {
+            return BY_KERNEL;
+        }
+        // A FIFO works in a read-only volume, too.
+        Path path =
+                isSpecial && paths.isInImageOrVolume(found)
+                        ? Path.of(paths.real(found))
+                        : paths.onDisk(found);
         if (path == null) {
             return outside(thread, found, flags);
         }
         HostFiles.Kind kind = HostFiles.kind(path);
         Pipe pipe =
-                kind == HostFiles.Kind.FIFO && !onlyNew ? pipes.get(HostFiles.inode(path)) : null;
+                kind == HostFiles.Kind.FIFO && !onlyNew ? pipes.get(view.inodes.of(path)) : null;
         if (pipe != null) {
             return pipes.open(thread, pipe, path.toString(), flags);
         }
@@ -191,40 +203,29 @@ public final class NameCalls {
 
     /// Why a name cannot be added; null if it can.
     private @Nullable ErrorCode createError(Path path) {
-        return disk.isInMemory(path) ? null : disk.writeError(null, 0);
+        return disk.isOffDisk(path) ? null : disk.writeError(null, 0);
     }
 
     private void touch(@Nullable Path path) {
         if (path != null && HostFiles.kind(path) != HostFiles.Kind.MISSING) {
-            view.touch(HostFiles.inode(path), program.time(CLOCK_REALTIME));
+            view.touch(view.inodes.of(path), program.time(CLOCK_REALTIME));
         }
     }
 
     private void created(Path path) {
         HostFiles.Kind kind = HostFiles.kind(path);
         if (kind != HostFiles.Kind.MISSING) {
-            view.forget(HostFiles.inode(path));
+            view.forget(view.inodes.of(path));
         }
         if (kind == HostFiles.Kind.FIFO) {
-            pipes.add(HostFiles.inode(path));
+            pipes.add(view.inodes.of(path));
         }
         touch(path);
         touch(path.getParent());
     }
 
-    /// Entry points often hide their errors, and an image is written to in a container.
-    private void logIfReadOnly(LinuxThread thread, String name, boolean ifExists) {
-        if (paths.image != null
-                && !name.isEmpty()
-                && !paths.isOnDisk(name)
-                && Paths.found(thread.process, name, false).isEmpty() != ifExists) {
-            program.logRefusedWrite(name);
-        }
-    }
-
     private Result create(LinuxThread thread, String name) {
         Path path = paths.onDisk(name);
-        logIfReadOnly(thread, name, /* ifExists= */ false);
         if (path == null || HostFiles.kind(path) != HostFiles.Kind.MISSING) {
             return BY_KERNEL;
         }
@@ -246,7 +247,10 @@ public final class NameCalls {
     private Result addName(LinuxThread thread, String fromName, String toName) {
         Path from = paths.onDisk(fromName);
         Path to = paths.onDisk(toName);
-        if (from == null || to == null || areApart(fromName, toName)) {
+        if (from == null
+                || to == null
+                || areApart(fromName, toName)
+                || HostFiles.kind(to) != HostFiles.Kind.MISSING) {
             return BY_KERNEL;
         }
         ErrorCode error = createError(to);
@@ -256,6 +260,9 @@ public final class NameCalls {
         disk.beforeLink(from, to);
         view.owners.named(thread.process, fromName, toName);
         thread.afterwards(() -> {
+            if (HostFiles.kind(to) != HostFiles.Kind.MISSING) {
+                view.inodes.link(from, to);
+            }
             view.addName(to);
             touch(to.getParent());
         });
@@ -264,9 +271,9 @@ public final class NameCalls {
 
     private Result delete(LinuxThread thread, String name, boolean isDirectory) {
         Path path = paths.onDisk(name);
-        logIfReadOnly(thread, name, /* ifExists= */ true);
-        if (path != null && canGo(path, isDirectory)) {
+        if (path != null && !paths.hasMountPoint(name) && canGo(path, isDirectory)) {
             disk.beforeUnlink(path);
+            view.inodes.unlink(path);
             thread.afterwards(() -> touch(path.getParent()));
         }
         return BY_KERNEL;
@@ -284,19 +291,27 @@ public final class NameCalls {
         if ((flags & ~(RENAME_NOREPLACE | RENAME_EXCHANGE)) != 0) {
             return thread.refuse("RENAME_WHITEOUT", EINVAL);
         }
-        logIfReadOnly(thread, fromName, /* ifExists= */ true);
         Path from = paths.onDisk(fromName);
         Path to = paths.onDisk(toName);
         if (from == null || to == null || areApart(fromName, toName) || to.startsWith(from)) {
             return BY_KERNEL;
         }
+        if (paths.hasMountPoint(fromName) || paths.hasMountPoint(toName)) {
+            return EBUSY;
+        }
         if ((flags & RENAME_EXCHANGE) != 0) {
-            return exchange(thread, from, to);
+            return makeRenamable(from) && makeRenamable(to) ? exchange(thread, from, to) : EXDEV;
         }
         boolean isDirectory = HostFiles.kind(from) == HostFiles.Kind.DIRECTORY;
         if (HostFiles.kind(to) == HostFiles.Kind.MISSING
                 || (flags == 0 && canGo(to, isDirectory))) {
+            if (!makeRenamable(from)) {
+                return EXDEV;
+            }
             disk.beforeRename(from, to);
+            if (HostFiles.kind(from) != HostFiles.Kind.MISSING) {
+                view.inodes.rename(from, to);
+            }
             view.owners.named(thread.process, fromName, toName);
             thread.afterwards(() -> {
                 touch(from.getParent());
@@ -306,6 +321,19 @@ public final class NameCalls {
         return BY_KERNEL;
     }
 
+    /// Returns whether that has worked.
+    private boolean makeRenamable(Path path) {
+        RootFs image = paths.image;
+        try {
+            if (image != null && HostFiles.kind(path) == HostFiles.Kind.DIRECTORY) {
+                image.overlays().makeRenamable(path);
+            }
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /// Nothing is lost by it, so the disk can be told afterwards: not each real file system can do it.
     private Result exchange(LinuxThread thread, Path one, Path other) {
         if (HostFiles.kind(one) != HostFiles.Kind.MISSING) {
@@ -313,6 +341,7 @@ public final class NameCalls {
             thread.afterwards(() -> {
                 if (!HostFiles.inode(one).equals(before)) {
                     disk.afterExchange(one, other);
+                    view.inodes.exchange(one, other);
                     touch(one.getParent());
                     touch(other.getParent());
                 }

@@ -33,7 +33,7 @@ public final class OpenCalls {
     public OpenCalls(Program program, NameCalls names) {
         this.program = program;
         this.names = names;
-        procFd = new ProcFd(MachineFiles.of(program.host).view);
+        procFd = new ProcFd(MachineFiles.of(program).view);
     }
 
     public Result open(LinuxThread thread, long pathname, int flags) {

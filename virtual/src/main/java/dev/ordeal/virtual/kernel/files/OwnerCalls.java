@@ -23,7 +23,7 @@ public final class OwnerCalls {
     private final Owners owners;
 
     public OwnerCalls(Program program) {
-        owners = MachineFiles.of(program.host).view.owners;
+        owners = MachineFiles.of(program).view.owners;
     }
 
     public Result chown(LinuxThread thread, long pathname, int owner, int group) {
@@ -63,7 +63,7 @@ public final class OwnerCalls {
         if (!caller.isPrivileged() && !staysOwn && !after.equals(before)) {
             return EPERM;
         }
-        owners.set(path, after);
+        owners.set(process, path, after);
         return OK;
     }
 }

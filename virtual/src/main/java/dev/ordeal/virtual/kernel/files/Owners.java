@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The pretended owners of the files of a machine that runs an [image][RootFs]. They are kept by path, and stay when a name goes: a loss
+/// The pretended owners of the files of a machine that runs an [image][RootFs]. They are kept by the supervisor's path, and stay when a name goes: a loss
 /// of power may bring it back, with another inode.
 final class Owners {
     private final SortedMap<String, Owner> changed = new TreeMap<>();
@@ -28,17 +28,17 @@ final class Owners {
                 || Paths.isBelow(path, "/proc")) {
             return Objects.requireNonNull(process.credentials).owner();
         }
-        Owner owner = changed.get(path);
+        Owner owner = changed.get(process.program.paths.real(path));
         return owner == null ? image.owner(path) : owner;
     }
 
-    void set(String path, Owner owner) {
-        changed.put(path, owner);
+    void set(LinuxProcess process, String path, Owner owner) {
+        changed.put(process.program.paths.real(path), owner);
     }
 
     void created(LinuxProcess maker, String path) {
         if (maker.credentials != null) {
-            set(path, maker.credentials.owner());
+            set(maker, path, maker.credentials.owner());
         }
     }
 
@@ -46,9 +46,11 @@ final class Owners {
     void named(LinuxProcess process, String from, String to) {
         Owner owner = of(process, from);
         if (owner != null) {
-            set(to, owner);
-            new TreeMap<>(changed.subMap(from + '/', from + (char) ('/' + 1)))
-                    .forEach((path, its) -> set(to + path.substring(from.length()), its));
+            set(process, to, owner);
+            String source = process.program.paths.real(from);
+            new TreeMap<>(changed.subMap(source + '/', source + (char) ('/' + 1)))
+                    .forEach(
+                            (path, its) -> set(process, to + path.substring(source.length()), its));
         }
     }
 }

@@ -87,7 +87,10 @@ final class ProcFd {
             return socket.inode();
         }
         int file = Linux.open(link, O_PATH);
-        int number = view.number(HostFiles.inode(file), Linux.readlink(link));
+        String path = Linux.readlink(link);
+        int number =
+                view.number(
+                        view.inodes.of(reader.program.paths, path, HostFiles.inode(file)), path);
         Linux.close(file);
         return number;
     }

@@ -41,7 +41,7 @@ public final class SizeCalls {
     public SizeCalls(Program program, DiskAccess access) {
         this.program = program;
         this.access = access;
-        view = MachineFiles.of(program.host).view;
+        view = MachineFiles.of(program).view;
     }
 
     public Result truncate(LinuxThread thread, long pathname, long length) {

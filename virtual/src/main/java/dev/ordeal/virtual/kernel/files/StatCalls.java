@@ -42,7 +42,7 @@ public final class StatCalls {
 
     public StatCalls(Program program) {
         this.program = program;
-        view = MachineFiles.of(program.host).view;
+        view = MachineFiles.of(program).view;
         startNanos = program.time(CLOCK_REALTIME);
     }
 

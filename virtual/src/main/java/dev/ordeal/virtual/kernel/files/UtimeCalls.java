@@ -25,7 +25,7 @@ public final class UtimeCalls {
 
     public UtimeCalls(Program program) {
         this.program = program;
-        view = MachineFiles.of(program.host).view;
+        view = MachineFiles.of(program).view;
     }
 
     public Result utimensat(LinuxThread thread, int dirfd, long pathname, long times, int flags) {
@@ -79,7 +79,11 @@ public final class UtimeCalls {
                         : Paths.find(
                                 thread.process, Paths.argument(thread, dirfd, pathname), follows);
         if (file >= 0) {
-            view.setMtime(HostFiles.inode(file), mtime, program.time(CLOCK_REALTIME));
+            String path = Linux.readlink("/proc/self/fd/" + file);
+            view.setMtime(
+                    view.inodes.of(program.paths, path, HostFiles.inode(file)),
+                    mtime,
+                    program.time(CLOCK_REALTIME));
             Linux.close(file);
         }
         return BY_KERNEL;

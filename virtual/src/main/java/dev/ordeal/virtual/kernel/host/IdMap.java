@@ -27,6 +27,13 @@ public record IdMap(List<Range> ranges) {
         return new IdMap(ranges);
     }
 
+    /// Whether the process has a number for one of ours.
+    boolean maps(int number) {
+        long id = Integer.toUnsignedLong(number);
+        return ranges.stream()
+                .anyMatch(each -> id >= each.outside && id < each.outside + each.count);
+    }
+
     /// The number that the process sees for one of ours.
     public int seen(int number) {
         long id = Integer.toUnsignedLong(number);

@@ -112,6 +112,35 @@ public final class Launcher {
         return Linux.available(output) > 0 && Linux.read(output, -1, 1)[0] != 0;
     }
 
+    /// Waits until a launcher that starts no program has written its zero byte.
+    void awaitReady() throws IOException {
+        for (Waiting waiting = new Waiting(); isAlive() && Linux.available(output) == 0; ) {
+            waiting.pause(id, "get ready");
+        }
+        String first = new String(Linux.read(output, -1, 1), StandardCharsets.UTF_8);
+        if (!first.equals("\0")) {
+            throw failure(first + awaitEnd());
+        }
+    }
+
+    /// Waits until a launcher that starts no program has done its work.
+    void awaitSuccess() throws IOException {
+        String message = awaitEnd();
+        if (exitCode != 0) {
+            throw failure(message);
+        }
+    }
+
+    /// What the machine has refused, by the message with which the launcher has ended.
+    ///
+    /// @throws IOException if it has ended for another reason
+    HostException failure(String message) throws IOException {
+        return HostException.parse(message)
+                .orElseThrow(() ->
+                        new IOException(
+                                "the launcher ended with exit code " + exitCode + ". " + message));
+    }
+
     /// As a shell says it; -1 before its [end][#awaitEnd].
     public int exitCode() {
         return exitCode;

@@ -14,9 +14,11 @@ public final class MemoryMap {
             return rights.charAt(2) == 'x';
         }
 
-        /// The same for all regions with the same part of a file, until the file is changed or another one gets its inode.
+        /// The same for all regions with the same part of a file, until the file is changed or another one gets its inode. The device is left out:
+        /// each overlay of an image has its own.
         public String content(int process) {
-            return file
+            return name
+                    + file.substring(file.lastIndexOf(':'))
                     + "+"
                     + offset
                     + "+"

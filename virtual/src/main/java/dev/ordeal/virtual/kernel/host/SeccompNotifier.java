@@ -88,14 +88,7 @@ public final class SeccompNotifier {
                 Linux.close(copy);
                 Linux.sleep(100_000);
             }
-            String message = launcher.awaitEnd();
-            throw HostException.parse(message)
-                    .orElseThrow(() ->
-                            new IOException(
-                                    "the launcher ended with exit code "
-                                            + launcher.exitCode()
-                                            + ". "
-                                            + message));
+            throw launcher.failure(launcher.awaitEnd());
         } finally {
             Linux.close(handle);
         }

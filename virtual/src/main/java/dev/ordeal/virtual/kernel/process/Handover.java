@@ -43,7 +43,7 @@ final class Handover {
         boolean hasCalled = awaitCall(thread);
         if (result == BY_KERNEL && !thread.isOver()) {
             thread.runAfterwards();
-            program.machine.pollInotify();
+            program.inotifies.poll();
         }
         return hasCalled;
     }

@@ -1,17 +1,18 @@
 package dev.ordeal.virtual.kernel.process;
 
 import dev.ordeal.virtual.kernel.fd.FileDescription;
-import dev.ordeal.virtual.kernel.fd.Inotify;
+import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.MemoryMap;
 import dev.ordeal.virtual.world.Host;
+import java.io.File;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/// The programs that run on a machine, and their inotify instances.
+/// The programs that run on a machine.
 public final class MachineState {
-    /// Those that wait for events of its files.
-    private final List<Inotify> inotifies = new ArrayList<>(0);
-
     private final List<Program> programs = new ArrayList<>(1);
 
     static MachineState of(Host host) {
@@ -34,15 +35,27 @@ public final class MachineState {
                 .distinct();
     }
 
-    public void add(Inotify reader) {
-        inotifies.add(reader);
+    /// Where the supervisor finds the files and directories that its processes have open or mapped, or work in.
+    Set<String> openFiles() {
+        Set<String> files = new HashSet<>();
+        for (Program program : programs) {
+            program.processes().alive().stream()
+                    .flatMap(MachineState::openPaths)
+                    .filter(path -> path.startsWith("/"))
+                    .map(program.paths::real)
+                    .forEach(files::add);
+        }
+        return files;
     }
 
-    /// The kernel has carried out a call, and may have changed a file.
-    void pollInotify() {
-        if (!inotifies.isEmpty()) {
-            inotifies.removeIf(FileDescription::isClosed);
-            List.copyOf(inotifies).forEach(Inotify::poll);
-        }
+    private static Stream<String> openPaths(LinuxProcess process) {
+        String proc = "/proc/" + process.hostPid;
+        Stream<String> links =
+                Stream.ofNullable(new File(proc + "/fd").list())
+                        .flatMap(Stream::of)
+                        .map(fd -> proc + "/fd/" + fd);
+        return Stream.concat(
+                Stream.concat(links, Stream.of(proc + "/cwd")).map(Linux::readlink),
+                MemoryMap.of(process.hostPid).stream().map(MemoryMap.Region::path));
     }
 }

@@ -21,10 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Where the supervisor finds what a program has at a path. The machine has directories of its own for temporary files, and shows the rest of
-/// the real file system, or of an image, read-only.
+/// the real file system read-only. With an image it has only that, `/dev/shm` and its volumes.
 public final class Paths {
     private static final List<String> OWN = List.of("/tmp", "/var/tmp", "/dev/shm");
     private static final List<String> SETTINGS =
@@ -47,6 +48,11 @@ public final class Paths {
                     "/dev/stdout", "/proc/self/fd/1",
                     "/dev/stderr", "/proc/self/fd/2");
 
+    private static final Pattern NOT_OF_IMAGE =
+            Pattern.compile(
+                    "/(proc|sys|dev/(pts|ptmx|tty))(/.*)?|/memfd:.*|"
+                            + String.join("|", RootFs.DEVICES));
+
     private static final Scratch HOW = new Scratch(OpenHow.SIZE);
 
     /// The name of what the machine shows at `/sys`, in its directory.
@@ -60,11 +66,14 @@ public final class Paths {
 
     private final Path machine;
 
+    /// That of the image, with an empty target.
+    private final @Nullable Mount root;
+
     /// A later one hides an earlier one.
     private final List<Mount> mounts = new ArrayList<>();
 
-    /// The targets of those whose real times mean nothing.
-    private final List<String> simulated = new ArrayList<>();
+    /// Those whose files keep their real times.
+    private final List<Mount> withRealTimes = new ArrayList<>();
 
     public Paths(
             Path directory,
@@ -75,17 +84,32 @@ public final class Paths {
             @Nullable RootFs image) {
         this.machine = machine;
         this.image = image;
-        OWN.forEach(own -> mounts.add(new Mount(Path.of(own(own)), own, true)));
-        visible.forEach(each -> mounts.add(new Mount(each, each.toString(), false)));
-        neighbours.forEach((shown, real) -> {
-            mounts.add(new Mount(real, shown.toString(), false));
-            simulated.add(shown.toString());
-        });
+        root =
+                image == null
+                        ? null
+                        : new Mount(image.root().files(), "", image.root().isWritable());
+        for (String own : image == null ? OWN : List.of("/dev/shm")) {
+            mounts.add(new Mount(Path.of(own(own)), own, true));
+        }
+        visible.forEach(each -> withRealTimes.add(new Mount(each, each.toString(), false)));
+        mounts.addAll(withRealTimes);
+        neighbours.forEach((shown, real) -> mounts.add(new Mount(real, shown.toString(), false)));
         if (image != null) {
+            for (String setting : SETTINGS) {
+                Path file = machine.resolve(Path.of(setting).getFileName());
+                if (Linux.exists(file.toString())) {
+                    mounts.add(
+                            new Mount(
+                                    file,
+                                    setting,
+                                    image.root().isWritable() && !isKernels(setting)));
+                }
+            }
             mounts.addAll(image.mounts());
+            withRealTimes.add(root);
             image.mounts().stream()
-                    .filter(each -> !each.source().startsWith(image.root()))
-                    .forEach(each -> simulated.add(each.target()));
+                    .filter(each -> image.overlays().isOfImage(each.source()))
+                    .forEach(withRealTimes::add);
         }
         mounts.add(new Mount(directory, view.toString(), true));
     }
@@ -94,12 +118,16 @@ public final class Paths {
     List<String> binds() {
         List<String> binds = new ArrayList<>();
         if (image != null) {
-            binds.addAll(List.of("-R", image.root().toString()));
+            binds.addAll(image.overlays().launcherOptions());
+            binds.addAll(
+                    List.of(
+                            image.root().isWritable() ? "-W" : "-R",
+                            image.root().files().toString()));
             RootFs.DEVICES.forEach(device -> binds.addAll(List.of("-r", device, device)));
         }
         for (String each : SETTINGS) {
             String file = machine.resolve(Path.of(each).getFileName()).toString();
-            if (Linux.exists(file) && (image != null || Linux.exists(each))) {
+            if (image == null && Linux.exists(file) && Linux.exists(each)) {
                 binds.addAll(List.of("-r", file, each));
             }
         }
@@ -125,11 +153,28 @@ public final class Paths {
         return Path.of(own("/dev/shm"));
     }
 
+    /// Whether a file is one of the image, or a setting such as `/etc/hosts`: a write to those is durable at once.
+    boolean isDurable(Path file) {
+        return image != null
+                && (image.root().isDurable(file)
+                        || (machine.equals(file.getParent())
+                                && SETTINGS.contains("/etc/" + file.getFileName())));
+    }
+
+    public boolean isInImageOrVolume(String path) {
+        return image != null && mountOf(path) != null;
+    }
+
+    /// Whether something is mounted at a path or below it.
+    public boolean hasMountPoint(String path) {
+        return mounts.stream().anyMatch(each -> isBelow(each.target(), path));
+    }
+
     /// A path as the supervisor finds it.
     public String real(String path) {
         Mount mount = mountOf(path);
         if (mount == null) {
-            return image == null ? path : image.root() + path;
+            return image == null ? path : image.root().files() + path;
         }
         return mount.source() + path.substring(mount.target().length());
     }
@@ -146,7 +191,9 @@ public final class Paths {
                 return each;
             }
         }
-        return null;
+        return root != null && path.startsWith("/") && !NOT_OF_IMAGE.matcher(path).matches()
+                ? root
+                : null;
     }
 
     public static boolean isBelow(String path, String directory) {
@@ -154,7 +201,7 @@ public final class Paths {
                 && (path.length() == directory.length() || path.charAt(directory.length()) == '/');
     }
 
-    /// Where a file of the machine's disk is; null if the path is elsewhere.
+    /// Where a file is that the program may change, so that the machine's disk must hear of it; null for any other path.
     ///
     /// @param path without links and dots, as the kernel tells it, or [#resolved]
     /// @throws InvalidPathException if this JVM cannot name the file
@@ -174,10 +221,10 @@ public final class Paths {
 
     /// Whether a file belongs to the simulation, so that its real times mean nothing.
     public boolean isSimulated(String path) {
+        Mount mount = mountOf(path);
         return !path.startsWith("/")
                 || path.startsWith("/memfd:")
-                || mount(path) != null
-                || simulated.stream().anyMatch(target -> isBelow(path, target))
+                || (mount != null && !withRealTimes.contains(mount))
                 || SETTINGS.contains(path)
                 || isKernels(path);
     }

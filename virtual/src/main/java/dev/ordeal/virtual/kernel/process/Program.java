@@ -17,6 +17,7 @@ import dev.ordeal.virtual.kernel.fd.FileDescription;
 import dev.ordeal.virtual.kernel.fd.Stdin;
 import dev.ordeal.virtual.kernel.host.Launcher;
 import dev.ordeal.virtual.kernel.host.SeccompNotifier;
+import dev.ordeal.virtual.world.Attachments;
 import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Events;
 import dev.ordeal.virtual.world.Network;
@@ -63,6 +64,11 @@ public abstract class Program extends Node {
     public final Paths paths;
     public final FileLocks locks;
     public final MachineState machine;
+
+    /// Keeps what is known of its files. All machines with shared volumes have the same.
+    public final Attachments fileState;
+
+    public final Inotifies inotifies;
     public final Futexes futexes = new Futexes();
     final Handover handover;
     private final Launcher launched;
@@ -88,9 +94,13 @@ public abstract class Program extends Node {
         equipment = launch.equipment;
         signals = new Signals(this);
         paths = launch.paths;
+        fileState = disk.sharesFiles() ? world.net.attachments : host.attachments;
+        inotifies = fileState.get(Inotifies.class, Inotifies::new);
         machine = MachineState.of(host);
         locks = FileLocks.of(world.net);
         disk.keepInMemory(paths.inMemory());
+        disk.keepDurable(paths::isDurable);
+        disk.askForOpenFiles(machine::openFiles);
         launched = Launcher.start(arguments(launch), new TreeMap<>(launch.environment));
         notifier = SeccompNotifier.of(launched);
         handover = new Handover(this, notifier);
@@ -212,19 +222,13 @@ public abstract class Program extends Node {
         return nanos() + time - time(clock);
     }
 
+    /// In an image only that is read-only which is so in a container, too.
     public void logRefusedWrite(String path) {
         if (paths.image == null) {
             log(
                     "the program wants to write "
                             + path
                             + ", which it cannot: it has its directory, and /tmp for itself");
-        } else if (!path.contains(
-                "/__pycache__")) { // Python tries it for each module, and does without.
-            log(
-                    "the program wants to write "
-                            + path
-                            + ", which is read-only: name its directory in compose.writable");
-            UsedFiles.of(world.net).refused.add(path + " (" + name + ")");
         }
     }
 

@@ -5,16 +5,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /// The paths that the programs of a run have started or tried to open, as far as they may be files from outside of the simulation. If
 /// two runs of a seed differ, one of these is the likely reason. Noting them changes no run.
 public final class UsedFiles {
     private final Map<String, Set<String>> byMachine = new HashMap<>();
-
-    /// What programs wanted to write in their images, each with its machine in brackets.
-    public final Set<String> refused = new TreeSet<>();
 
     public static UsedFiles of(Network world) {
         return world.attachments.get(UsedFiles.class, UsedFiles::new);

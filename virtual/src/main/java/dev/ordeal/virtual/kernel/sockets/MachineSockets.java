@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel.sockets;
 
+import dev.ordeal.virtual.kernel.process.Program;
 import dev.ordeal.virtual.world.Host;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +9,7 @@ import java.util.Map;
 
 /// The names, ports and inodes that the sockets of a machine have taken.
 final class MachineSockets {
+    /// By their abstract names, or by the supervisor's paths.
     final Map<String, UnixSocket> sockets = new HashMap<>();
 
     final List<TcpSocket> boundSockets = new ArrayList<>();
@@ -20,6 +22,13 @@ final class MachineSockets {
 
     static MachineSockets of(Host host) {
         return host.attachments.get(MachineSockets.class, MachineSockets::new);
+    }
+
+    /// The table for a name of a Unix socket. A path may be in a volume that other machines share.
+    static Map<String, UnixSocket> unixSockets(Program program, String name) {
+        return name.startsWith("@")
+                ? of(program.host).sockets
+                : program.fileState.get(MachineSockets.class, MachineSockets::new).sockets;
     }
 
     int newSocketInode() {

@@ -38,6 +38,7 @@ import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.RootFs;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -47,7 +48,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A socket between processes of one machine (`AF_UNIX`): a stream, or packets.
+/// A socket between processes of one machine, or of machines that share a volume (`AF_UNIX`): a stream, or packets.
 final class UnixSocket extends Socket {
     private static final int ROOM = 208 << 10;
 
@@ -115,8 +116,8 @@ final class UnixSocket extends Socket {
             return EADDRINUSE;
         }
         name = wanted;
-        path = absolute;
-        MachineSockets.of(program.host).sockets.put(path, this);
+        path = key(absolute);
+        MachineSockets.unixSockets(program, path).put(path, this);
         return OK;
     }
 
@@ -165,26 +166,30 @@ final class UnixSocket extends Socket {
                         thread.process, Paths.absolute(thread.process, AT_FDCWD, name), follows);
     }
 
+    private String key(String place) {
+        return place.startsWith("/") ? program.paths.real(place) : place;
+    }
+
     /// The supervisor makes the file, and is not kept from the real file system as the program is.
     private Result makeFile(String path) {
         if (path.isEmpty()) {
             return ENOENT;
         }
-        if (!program.paths.isOnDisk(path)) {
+        Path file = program.paths.onDisk(path);
+        if (file == null) {
             program.logRefusedWrite(path);
             return EROFS;
         }
-        return Result.ofRaw(Linux.makeSocket(program.paths.real(path)));
+        program.disk.beforeBind(file);
+        return Result.ofRaw(Linux.makeSocket(file.toString()));
     }
 
     @Override
     Result connect(LinuxThread thread, long at, int size) {
         String wanted = place(thread, Sockaddr.local(thread.memory(), at, size), true);
-        UnixSocket there = MachineSockets.of(program.host).sockets.get(wanted);
+        UnixSocket there = MachineSockets.unixSockets(program, wanted).get(key(wanted));
         if (there == null) {
-            return wanted.startsWith("@") || Linux.exists(program.paths.real(wanted))
-                    ? ECONNREFUSED
-                    : ENOENT;
+            return wanted.startsWith("@") || Linux.exists(key(wanted)) ? ECONNREFUSED : ENOENT;
         }
         if (there.type() != type()) {
             return wanted.startsWith("@") ? ECONNREFUSED : EPROTOTYPE;
@@ -226,7 +231,9 @@ final class UnixSocket extends Socket {
         LinuxProcess by = peer.owner;
         if (by.credentials != null) {
             RootFs.Owner ids = by.credentials.owner();
-            return SocketOptions.ints(by.pid, ids.uid(), ids.gid());
+            // A process of another container has no number in this one.
+            return SocketOptions.ints(
+                    by.program.host.equals(program.host) ? by.pid : 0, ids.uid(), ids.gid());
         }
         String status = Linux.text("/proc/" + by.hostPid + "/status");
         return SocketOptions.ints(by.pid, user(status, "Uid:"), user(status, "Gid:"));
@@ -402,7 +409,7 @@ final class UnixSocket extends Socket {
 
     @Override
     public void close() {
-        MachineSockets.of(program.host).sockets.remove(path, this);
+        MachineSockets.unixSockets(program, path).remove(path, this);
         if (peer != null && type() != SOCK_DGRAM) {
             peer.isReset = arrived.size() > 0 || !packets.isEmpty();
         }
