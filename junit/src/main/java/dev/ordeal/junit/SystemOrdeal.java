@@ -135,8 +135,7 @@ public final class SystemOrdeal {
         try {
             Scenario scenario = scenario(name);
             judged =
-                    Session.begin(scenario, folder, scenario.spec().title())
-                            .allowing(allowed)
+                    Session.begin(scenario.withRules(scenario.rules().allowing(allowed)), folder)
                             .repeatedBy("-Dordeal.seed=" + seed)
                             .run(this::possible, Session.Watcher.NONE);
         } finally {
@@ -147,7 +146,7 @@ public final class SystemOrdeal {
     private Scenario scenario(String name) {
         String text = plan;
         if (text != null) {
-            return PlanJson.read(of(text, name)).on(cluster);
+            return PlanJson.read(of(text, name));
         }
         String problem = "there is no workload \"" + workload + "\"";
         RunSpec spec =
@@ -205,6 +204,8 @@ public final class SystemOrdeal {
                     });
         }
         boolean isSame = possible.equals(spec.faults());
-        return isSame ? scenario : planned(spec.with(possible), scenario.conditions());
+        return isSame
+                ? scenario
+                : planned(spec.with(possible), scenario.conditions()).withRules(scenario.rules());
     }
 }

@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.board;
 
 import dev.ordeal.checker.Finding;
-import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.node.bug.Bug;
 import dev.ordeal.workloads.campaign.SimulatedRun;
@@ -95,9 +94,9 @@ public record SimulatedHunt(
             return row;
         }
         return Shrinker.shrink(
-                        found.scenario(),
+                        found.scenario().ignoring(ignored),
                         Simulation::run,
-                        judgement -> Violation.first(heeded(judgement)),
+                        Violation::first,
                         new Shrinker.Bounds(MAX_SHRINKING_RUNS, shrinking),
                         Runtime.getRuntime().availableProcessors(),
                         progress -> true)
@@ -106,13 +105,6 @@ public record SimulatedHunt(
                     return row.shrunkTo(shrunk.strikes(), shrunk.operations());
                 })
                 .orElse(row);
-    }
-
-    private Judgement heeded(Judgement judgement) {
-        return new Judgement(
-                judgement.findings().stream()
-                        .filter(finding -> !ignored.contains(finding.check()))
-                        .toList());
     }
 
     private static final class Seen {

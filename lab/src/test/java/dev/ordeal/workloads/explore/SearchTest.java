@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
@@ -29,7 +30,14 @@ final class SearchTest {
     @TempDir private Path directory;
 
     private static Search search(RunSpec calm, Set<Space.Part> fixed) {
-        return new Search(new Space(calm.with(Tolerance.faults(calm)), fixed, null, null, null));
+        return new Search(
+                new Space(
+                        calm.with(Tolerance.faults(calm)),
+                        RunRules.DEFAULT,
+                        fixed,
+                        null,
+                        null,
+                        null));
     }
 
     private static void learn(Search search) {

@@ -17,7 +17,6 @@ import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Attempt;
-import dev.ordeal.workloads.session.NodeOptions;
 import dev.ordeal.workloads.sim.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,7 +63,7 @@ final class TriggersIT {
     }
 
     private static Attempt run(Scenario plan) {
-        return Attempt.of(plan, plan.spec().checks(), NodeOptions.USUAL);
+        return Attempt.of(plan);
     }
 
     private static List<FaultInjected> struck(Attempt run) {

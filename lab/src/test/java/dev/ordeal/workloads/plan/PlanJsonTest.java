@@ -164,7 +164,7 @@ final class PlanJsonTest {
     void writesReadableText() {
         assertThat(PlanJson.write(small()).lines())
                 .hasSizeLessThan(56)
-                .contains("{", "  \"version\": 5,", "    \"workload\": \"register\",")
+                .contains("{", "  \"version\": 6,", "    \"workload\": \"register\",")
                 .anyMatch(line ->
                         line.startsWith("    {\"id\": 1, \"atNanos\": ")
                                 && line.contains("\"fault\": \"kill ")
@@ -176,7 +176,7 @@ final class PlanJsonTest {
     void aPlanKeepsItsKindOfDiskAndOneOfVersionFourIsLenient() {
         Scenario strict = small().on(RunSpec.ClusterKind.VIRTUAL).withDisk(DiskKind.STRICT);
         String text = PlanJson.write(strict);
-        String older = text.replace("5,\n  \"disk\": \"strict\"", "4");
+        String older = text.replace("6,\n  \"disk\": \"strict\"", "4");
 
         assertThat(PlanJson.read(text).withSeed(7).withClients(3).disk())
                 .isEqualTo(DiskKind.STRICT);
@@ -184,11 +184,36 @@ final class PlanJsonTest {
         assertThat(strict.on(RunSpec.ClusterKind.JVM).disk()).isEqualTo(DiskKind.LENIENT);
     }
 
+    @Test
+    void aPlanKeepsItsRules() {
+        RunRules rules =
+                new RunRules(
+                        List.of("commit"),
+                        List.of("exit code 3", "/a\n\"b/"),
+                        Duration.ofSeconds(7));
+        Scenario read = PlanJson.read(PlanJson.write(small().withRules(rules)));
+
+        assertThat(read.withSeed(7).withClients(3).rules()).isEqualTo(rules);
+        assertThat(small().checks()).contains("commit");
+        assertThat(read.checks()).isNotEmpty().doesNotContain("commit");
+    }
+
+    @Test
+    void generatedDemandsAreNotListed() {
+        Scenario scenario =
+                Scenario.of(small().spec(), small().conditions()).withArrivals(List.of());
+        String text = PlanJson.write(scenario);
+
+        assertThat(text).hasSizeLessThan(3_000);
+        assertThat(PlanJson.read(text)).isEqualTo(scenario);
+        assertThat(PlanJson.write(PlanJson.read(text))).isEqualTo(text);
+    }
+
     static Stream<Arguments> bad() {
         return Stream.of(
-                arguments("\"version\": 5", "\"version\": 6", "version 6"),
-                arguments("\"version\": 5", "\"version\": 1", "version 1"),
-                arguments("\"version\": 5,", "", "does not begin with its version"),
+                arguments("\"version\": 6", "\"version\": 7", "version 7"),
+                arguments("\"version\": 6", "\"version\": 1", "version 1"),
+                arguments("\"version\": 6,", "", "does not begin with its version"),
                 arguments("\"register\"", "\"registre\"", "spec.workload: there is no workload"),
                 arguments("\"register\"", "null", "spec.workload: "),
                 arguments("\"nodes\": 3", "\"nodes\": 12", "spec: --nodes must be 1 to 9, not 12"),
@@ -271,7 +296,7 @@ final class PlanJsonTest {
                         new Arrival(5, 4, Operation.declare("round 1", List.of("a", "b"))));
         String old =
                 PlanJson.write(scenario.withArrivals(arrivals))
-                        .replace("\"version\": 5", "\"version\": 2")
+                        .replace("\"version\": 6", "\"version\": 2")
                         .replace("    \"stragglers\": 0.0,\n", "")
                         .replace(", \"moment\": null", "")
                         .replace("    \"system\": \"ordeal-raft\",\n", "")

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -24,12 +23,10 @@ final class TimedTrialsTest {
     @ParameterizedTest
     @CsvSource({"PT0S, false", "P1D, true"})
     void aRunIsGivenUpAtTheLimitOrWhenStopped(Duration within, boolean isStopped) {
-        TimedTrials trials =
-                new TimedTrials((scenario, checks) -> endless.join(), within, () -> isStopped);
+        TimedTrials trials = new TimedTrials(scenario -> endless.join(), within, () -> isStopped);
         Scenario any = Draw.of(Workload.named("register").orElseThrow(), 1, null, null).scenario();
 
-        assertThatThrownBy(() -> trials.run(any, List.of()))
-                .isInstanceOf(CancellationException.class);
+        assertThatThrownBy(() -> trials.run(any)).isInstanceOf(CancellationException.class);
         assertThat(trials.isOver()).isTrue();
     }
 }

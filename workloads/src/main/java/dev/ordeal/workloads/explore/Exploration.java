@@ -40,7 +40,6 @@ public final class Exploration {
     public record Progress(int tries, Duration virtualTime, int behaviours, Duration sinceNew) {}
 
     private final Space space;
-    private final Tries tries;
     private final Journal journal;
     private final Listener listener;
     private final Search search;
@@ -55,9 +54,8 @@ public final class Exploration {
     private volatile @Nullable Observation suspect;
 
     /// Goes on after the tries that the journal has.
-    public Exploration(Space space, Tries tries, Journal journal, Listener listener) {
+    public Exploration(Space space, Journal journal, Listener listener) {
         this.space = space;
-        this.tries = tries;
         this.journal = journal;
         this.listener = listener;
         search = new Search(space);
@@ -115,7 +113,7 @@ public final class Exploration {
                                 search.tries(),
                                 index -> index < end && !isDropped.getAsBoolean(),
                                 index -> index + 1)
-                        .mapToObj(index -> tries.unit(search.plan(index), isDropped))
+                        .mapToObj(index -> Tries.unit(search.plan(index), isDropped))
                         .iterator();
         setTrying(true);
         try {
@@ -164,7 +162,7 @@ public final class Exploration {
         listener.note(
                 "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
                         .formatted(index, cpuSeconds, seen.sentence()));
-        Inquest inquest = new Inquest(tries, shrinking, listener, () -> isInterrupted);
+        Inquest inquest = new Inquest(shrinking, listener, () -> isInterrupted);
         Inquest.Result result =
                 inquest.hold(search.plan(index), search.planner.nodeCounts(), index).orElse(null);
         if (result == null) {

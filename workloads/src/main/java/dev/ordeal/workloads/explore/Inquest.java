@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// and repeated in a new process.
 ///
 /// @param time of which the shrinking gets about two thirds; zero: the run is only recorded and repeated
-record Inquest(
-        Tries tries, Duration time, Exploration.Listener listener, BooleanSupplier isInterrupted) {
+record Inquest(Duration time, Exploration.Listener listener, BooleanSupplier isInterrupted) {
     private static final int FEWEST_SHRINKING_RUNS = 50;
     private static final int MOST_SHRINKING_RUNS = 500;
 
@@ -64,9 +63,7 @@ record Inquest(
 
     private Optional<Attempt> attempt(Scenario plan) {
         try {
-            return isInterrupted.getAsBoolean()
-                    ? Optional.empty()
-                    : Optional.of(tries.attempt(plan));
+            return isInterrupted.getAsBoolean() ? Optional.empty() : Optional.of(Attempt.of(plan));
         } catch (RuntimeException failed) {
             return Optional.empty(); // That is not the violation.
         }
@@ -104,7 +101,7 @@ record Inquest(
     private Scenario shrink(
             Scenario found, Predicate<Attempt> showsIt, List<Integer> nodeCounts, int triesBefore) {
         Trials trials =
-                (candidate, checks) ->
+                candidate ->
                         Optional.of(candidate)
                                 .filter(plan ->
                                         plan.spec().nodes() == found.spec().nodes()
@@ -112,6 +109,7 @@ record Inquest(
                                 // With few demands, a healthy cluster may show no progress.
                                 .filter(plan ->
                                         plan.plan().demands().equals(found.plan().demands()))
+                                .map(plan -> plan.withRules(found.rules()))
                                 .flatMap(this::attempt)
                                 .filter(showsIt)
                                 .orElseThrow()

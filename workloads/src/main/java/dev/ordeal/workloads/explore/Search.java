@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.explore;
 
+import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ final class Search {
     private static final int GENERATION = 64;
 
     final Planner planner;
+    private final RunRules rules;
     private final Map<String, Integer> behaviourNumbers = new LinkedHashMap<>();
 
     /// What the planner learns when this generation is over.
@@ -29,6 +31,7 @@ final class Search {
 
     Search(Space space) {
         planner = new Planner(space);
+        rules = space.rules();
         generationEnd = planner.surveys();
     }
 
@@ -52,7 +55,7 @@ final class Search {
     }
 
     Scenario plan(int index) {
-        return planner.draw(index).scenario();
+        return planner.draw(index).scenario().withRules(rules);
     }
 
     Lesson lesson(Observation ofNextTry) {

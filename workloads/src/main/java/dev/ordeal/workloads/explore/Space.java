@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param around a plan of which all tries are variants; null: none
 public record Space(
         RunSpec base,
+        RunRules rules,
         Set<Part> fixed,
         @Nullable FaultPace pace,
         @Nullable DiskKind disk,

@@ -9,36 +9,19 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Attempt;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
-import dev.ordeal.workloads.session.NodeOptions;
-import java.io.Serializable;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Carries out and judges tries as the user's options say, here or on another machine.
-///
-/// @param ignored the checks that are left out
-public record Tries(NodeOptions nodes, List<String> ignored) implements Serializable {
-    public Tries {
-        ignored = List.copyOf(ignored);
-    }
-
-    /// @throws RuntimeException if the run failed
-    Attempt attempt(Scenario scenario) {
-        return Attempt.of(
-                scenario,
-                scenario.spec().checks().stream()
-                        .filter(check -> !ignored.contains(check))
-                        .toList(),
-                nodes);
-    }
+/// Runs and judges tries, here or on another machine.
+final class Tries {
+    private Tries() {}
 
     /// @param isDropped whether its result is no longer wanted; other machines never hear that
-    Campaign.Unit<Observation> unit(Scenario scenario, BooleanSupplier isDropped) {
-        return new Local(this, scenario, isDropped);
+    static Campaign.Unit<Observation> unit(Scenario scenario, BooleanSupplier isDropped) {
+        return new Local(scenario, isDropped);
     }
 
-    private Observation observe(Supplier<Scenario> plan) {
+    private static Observation observe(Supplier<Scenario> plan) {
         try {
             return observe(plan.get());
         } catch (RuntimeException e) {
@@ -46,9 +29,9 @@ public record Tries(NodeOptions nodes, List<String> ignored) implements Serializ
         }
     }
 
-    private Observation observe(Scenario scenario) {
+    private static Observation observe(Scenario scenario) {
         try {
-            return Observation.of(attempt(scenario));
+            return Observation.of(Attempt.of(scenario));
         } catch (ClusterException e) {
             Observation failed = Observation.failed(Failure.inOneLine(e));
             return Failure.isUnanswered(e) && mayBeTooSlow(scenario)
@@ -66,24 +49,24 @@ public record Tries(NodeOptions nodes, List<String> ignored) implements Serializ
                         .noneMatch(trigger -> trigger != null && trigger.inStart());
     }
 
-    private record Local(Tries tries, Scenario scenario, BooleanSupplier isDropped)
+    private record Local(Scenario scenario, BooleanSupplier isDropped)
             implements Campaign.Unit<Observation> {
         @Override
         public Observation carryOut() {
             return isDropped.getAsBoolean()
                     ? Observation.failed("dropped")
-                    : tries.observe(() -> scenario);
+                    : observe(() -> scenario);
         }
 
         private Object writeReplace() {
-            return new Sent(tries, PlanJson.write(scenario.fromAnywhere()));
+            return new Sent(PlanJson.write(scenario.fromAnywhere()));
         }
     }
 
-    private record Sent(Tries tries, String plan) implements Campaign.Unit<Observation> {
+    private record Sent(String plan) implements Campaign.Unit<Observation> {
         @Override
         public Observation carryOut() {
-            return tries.observe(() -> PlanJson.read(plan));
+            return observe(() -> PlanJson.read(plan));
         }
     }
 }

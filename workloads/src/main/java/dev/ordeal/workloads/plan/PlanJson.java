@@ -66,11 +66,11 @@ import org.jspecify.annotations.Nullable;
 /// The names of record components are the names of the fields, so a new component or kind of fault needs no change here. Increase
 /// [#VERSION] if an older Ordeal would misread the new form.
 public final class PlanJson {
-    static final int VERSION = 5;
+    static final int VERSION = 6;
 
     /// The oldest version that this class reads. It has no field for the system, and other names for the arguments of operations.
     /// Version 3 has no retries, no limits of sessions and files, no stragglers, and no strikes that wait for a moment. Version 4 has no
-    /// kind of disk, no timing and no triggers.
+    /// kind of disk, no timing and no triggers. Version 5 has no rules, and lists all demands.
     private static final int MIN_VERSION = 2;
 
     /// The settings of nodes that came with version 4.
@@ -130,11 +130,14 @@ public final class PlanJson {
             @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL)
                     @Nullable Timing timing,
             RunSpec spec,
+            RunRules rules,
             JsonNode conditions,
             List<Delivery> deliveries,
             List<Strike> strikes,
             List<Arrival> arrivals,
-            List<Operation> demands,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Operation> demands,
+            @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL)
+                    GeneratedDemands.@Nullable Generator generatedDemands,
             List<Operation> finalReads) {}
 
     /// Allows null for this component only.
@@ -304,23 +307,30 @@ public final class PlanJson {
 
     public static String write(Scenario scenario) {
         RunPlan plan = scenario.plan();
+        Optional<GeneratedDemands.Generator> generator =
+                GeneratedDemands.generatorOf(plan.demands(), scenario.spec().workload());
         PlanFile file =
                 new PlanFile(
                         VERSION,
                         scenario.disk(),
                         scenario.timing(),
                         scenario.spec(),
+                        scenario.rules(),
                         ConditionsJson.tree(scenario.conditions()),
                         scenario.deliveries(),
                         plan.strikes(),
                         plan.arrivals(),
-                        plan.demands(),
+                        generator.isPresent() ? List.of() : plan.demands(),
+                        generator.orElse(null),
                         plan.finalReads());
         try {
             ObjectNode tree = JSON.valueToTree(file);
             tree.set("spec", OptionsJson.written(scenario.spec()));
             if (!scenario.spec().cluster().hasDiskKinds()) {
                 tree.remove("disk");
+            }
+            if (scenario.rules().equals(RunRules.DEFAULT)) {
+                tree.remove("rules");
             }
             return lines(tree);
         } catch (JacksonException e) {
@@ -336,20 +346,35 @@ public final class PlanJson {
             PlanFile it = JSON.treeToValue(completed(tree(text)), PlanFile.class);
             Tuning tuning = SimulatedSystems.tuning(it.spec.system());
             Conditions conditions = ConditionsJson.read(it.conditions, tuning.getClass());
-            RunPlan plan = new RunPlan(it.arrivals, it.strikes, it.demands, it.finalReads);
-            return new Scenario(it.spec, conditions, it.deliveries, plan, it.disk, it.timing);
+            RunPlan plan = new RunPlan(it.arrivals, it.strikes, demands(it), it.finalReads);
+            return new Scenario(
+                    it.spec, conditions, it.deliveries, plan, it.disk, it.timing, it.rules);
         } catch (JacksonException e) {
             throw new IllegalArgumentException(problem(e), e);
         }
     }
 
-    /// Adds what a plan leaves out: empty lists of retries, and what older versions do not have.
+    private static List<Operation> demands(PlanFile file) {
+        if (file.generatedDemands == null) {
+            return file.demands;
+        }
+        if (!file.demands.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "a plan has either demands or generatedDemands, not both");
+        }
+        return file.generatedDemands.generate(file.spec.workload());
+    }
+
+    /// Adds what a plan leaves out: empty lists of retries, the default rules, and what older versions do not have.
     private static JsonNode completed(JsonNode plan) {
         ((ObjectNode) plan).putIfAbsent("disk", TextNode.valueOf(DiskKind.LENIENT.toString()));
         complete(plan.path("arrivals"), "retries", JSON.createArrayNode());
         complete(plan.path("strikes"), "moment", NullNode.instance);
         complete(plan.path("strikes"), "trigger", NullNode.instance);
         ((ObjectNode) plan).putIfAbsent("timing", NullNode.instance);
+        ((ObjectNode) plan).putIfAbsent("demands", JSON.createArrayNode());
+        ((ObjectNode) plan).putIfAbsent("generatedDemands", NullNode.instance);
+        ((ObjectNode) plan).putIfAbsent("rules", JSON.valueToTree(RunRules.DEFAULT));
         if (plan.path("spec") instanceof ObjectNode spec) {
             OptionsJson.complete(spec);
         }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -34,8 +33,6 @@ public record RunPlan(
     private static final int OVERLAPPING = 5;
     private static final int RETRIES = 6;
 
-    private static final int DEMANDS = 1_000;
-
     /// An upper bound for the number of values that a plan uses.
     private static final int VALUES = 100_000_000;
 
@@ -45,7 +42,7 @@ public record RunPlan(
     public RunPlan {
         arrivals = List.copyOf(arrivals);
         strikes = List.copyOf(strikes);
-        demands = List.copyOf(demands);
+        demands = demands instanceof GeneratedDemands ? demands : List.copyOf(demands);
         finalReads = List.copyOf(finalReads);
     }
 
@@ -64,12 +61,14 @@ public record RunPlan(
     /// @param load the kinds of its values and keys
     public static RunPlan of(RunSpec spec, OperationMix mix, FaultPace pace, Load load) {
         List<String> keys = keys(spec, load);
-        Supplier<String> fresh = fresh(0, load.values(), spec.workload().longestText());
+        AtomicInteger lastValue = new AtomicInteger();
+        Supplier<String> fresh = fresh(lastValue, load.values(), spec.workload().longestText());
         List<Arrival> once =
                 arrivals(spec, keys, mix, fresh, random(spec, ARRIVALS), random(spec, OPERATIONS));
         List<Arrival> arrivals = retried(spec, load, once);
-        List<Operation> demands = new ArrayList<>();
-        addDemands(demands, spec.workload(), keys, i -> fresh.get());
+        List<Operation> demands =
+                new GeneratedDemands.Generator(keys, load.values(), lastValue.get() + 1)
+                        .generate(spec.workload());
         List<Strike> strikes = strikes(spec, pace);
         List<Operation> finalReads = finalReads(spec, demands, arrivals);
         return new RunPlan(arrivals, strikes, demands, finalReads);
@@ -109,7 +108,7 @@ public record RunPlan(
     /// @param part 1 for the first extension, 2 for the second
     public static List<Arrival> moreArrivals(RunSpec spec, int part) {
         SplittableRandom random = new SplittableRandom(spec.seed() * 31 - part);
-        Supplier<String> fresh = fresh(part * VALUES, Texts.PLAIN, 0);
+        Supplier<String> fresh = fresh(new AtomicInteger(part * VALUES), Texts.PLAIN, 0);
         List<String> keys = keys(spec, Load.PLAIN);
         return arrivals(spec, keys, OperationMix.NONE, fresh, random.split(), random.split());
     }
@@ -164,23 +163,14 @@ public record RunPlan(
     /// The same plan with as many demands as a new plan has. A shrunk plan has fewer, and a real cluster may need more than a
     /// simulated one. The added values are not numbers, so that they differ from all planned ones.
     public RunPlan withMoreDemands(Workload workload) {
+        if (demands.size() >= GeneratedDemands.COUNT) {
+            return this;
+        }
         Stream<String> used = demands.stream().flatMap(demand -> workload.keys(demand).stream());
         List<String> keys = used.distinct().toList();
         List<Operation> more = new ArrayList<>(demands);
-        addDemands(more, workload, keys, i -> "more" + i);
+        GeneratedDemands.fill(more, workload, keys, i -> "more" + i);
         return new RunPlan(arrivals, strikes, more, finalReads);
-    }
-
-    private static void addDemands(
-            List<Operation> demands,
-            Workload workload,
-            List<String> keys,
-            IntFunction<String> value) {
-        for (int i = 0; demands.size() < DEMANDS; i++) {
-            Operation change = workload.change(keys.get(i % keys.size()), value.apply(i));
-            demands.add(change);
-            workload.read(workload.keys(change).getFirst()).ifPresent(demands::add);
-        }
     }
 
     /// Each part of a plan has its own random numbers, so that another draw in one part does not change the others.
@@ -188,8 +178,7 @@ public record RunPlan(
         return new SplittableRandom(spec.seed() * 31 + concern);
     }
 
-    private static Supplier<String> fresh(int before, Texts kind, int longest) {
-        AtomicInteger last = new AtomicInteger(before);
+    private static Supplier<String> fresh(AtomicInteger last, Texts kind, int longest) {
         return () -> kind.value(last.incrementAndGet(), longest);
     }
 }

@@ -36,7 +36,8 @@ public record Scenario(
         List<Delivery> deliveries,
         RunPlan plan,
         DiskKind disk,
-        @Nullable Timing timing) {
+        @Nullable Timing timing,
+        RunRules rules) {
     /// @throws IllegalArgumentException with a message of one line, if the plan does not fit the cluster
     public Scenario {
         deliveries = List.copyOf(deliveries);
@@ -79,14 +80,14 @@ public record Scenario(
         }
     }
 
-    /// A scenario without a timing.
+    /// A scenario with the default rules and without a timing.
     public Scenario(
             RunSpec spec,
             Conditions conditions,
             List<Delivery> deliveries,
             RunPlan plan,
             DiskKind disk) {
-        this(spec, conditions, deliveries, plan, disk, null);
+        this(spec, conditions, deliveries, plan, disk, null, RunRules.DEFAULT);
     }
 
     /// A scenario with lenient disks.
@@ -106,12 +107,33 @@ public record Scenario(
         return new Scenario(spec, conditions, List.of(), plan);
     }
 
+    /// The checks that judge a run of this scenario.
+    public List<String> checks() {
+        return spec.checks().stream()
+                .filter(check -> !rules.ignoredChecks().contains(check))
+                .toList();
+    }
+
+    public Scenario withRules(RunRules others) {
+        return new Scenario(spec, conditions, deliveries, plan, disk, timing, others);
+    }
+
+    /// The same scenario with these checks ignored, too.
+    public Scenario ignoring(List<String> checks) {
+        return withRules(rules.ignoring(checks));
+    }
+
+    /// The same scenario, judged by this check alone.
+    public Scenario checkingOnly(String check) {
+        return ignoring(spec.checks().stream().filter(other -> !other.equals(check)).toList());
+    }
+
     public Scenario on(RunSpec.ClusterKind kind) {
-        return new Scenario(spec.on(kind), conditions, deliveries, plan, disk, timing);
+        return new Scenario(spec.on(kind), conditions, deliveries, plan, disk, timing, rules);
     }
 
     public Scenario of(String system) {
-        return new Scenario(spec.of(system), conditions, deliveries, plan, disk, timing);
+        return new Scenario(spec.of(system), conditions, deliveries, plan, disk, timing, rules);
     }
 
     /// The same scenario for a process in another directory.
@@ -132,19 +154,19 @@ public record Scenario(
     }
 
     public Scenario withDisk(DiskKind kind) {
-        return new Scenario(spec, conditions, deliveries, plan, kind, timing);
+        return new Scenario(spec, conditions, deliveries, plan, kind, timing, rules);
     }
 
     public Scenario withTiming(Timing other) {
-        return new Scenario(spec, conditions, deliveries, plan, disk, other);
+        return new Scenario(spec, conditions, deliveries, plan, disk, other, rules);
     }
 
     public Scenario under(Conditions others) {
-        return new Scenario(spec, others, deliveries, plan, disk, timing);
+        return new Scenario(spec, others, deliveries, plan, disk, timing, rules);
     }
 
     public Scenario delivering(List<Delivery> others) {
-        return new Scenario(spec, conditions, others, plan, disk, timing);
+        return new Scenario(spec, conditions, others, plan, disk, timing, rules);
     }
 
     /// The same plan with another seed for the random decisions during the run.
@@ -208,6 +230,6 @@ public record Scenario(
     }
 
     private Scenario with(RunSpec other, RunPlan otherPlan) {
-        return new Scenario(other, conditions, deliveries, otherPlan, disk, timing);
+        return new Scenario(other, conditions, deliveries, otherPlan, disk, timing, rules);
     }
 }

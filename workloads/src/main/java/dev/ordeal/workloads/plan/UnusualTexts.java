@@ -43,10 +43,11 @@ public final class UnusualTexts {
             plain.put(text, kept.contains(text) ? text : "t" + plain.size());
         }
         UnaryOperator<Operation> replace = operation -> replaced(operation, plain);
+        List<Operation> demands = plan.demands().stream().map(replace).toList();
         return new RunPlan(
                 plan.arrivals().stream().map(it -> it.with(replace.apply(it.operation()))).toList(),
                 plan.strikes(),
-                plan.demands().stream().map(replace).toList(),
+                demands.equals(plan.demands()) ? plan.demands() : demands,
                 plan.finalReads().stream().map(replace).toList());
     }
 

@@ -35,13 +35,13 @@ public record Attempt(
     /// Carries out a scenario in a JVM that may have carried out others. So a violation has yet to be repeated in a new one.
     ///
     /// @throws RuntimeException if the run failed
-    public static Attempt of(Scenario scenario, List<String> checks, NodeOptions options) {
+    public static Attempt of(Scenario scenario) {
         SimulatedJvm jvm = SimulatedJvm.idleOrNew(LiveClusters.options(scenario));
         synchronized (BUSY) {
             BUSY.put(jvm, Thread.currentThread());
         }
         try {
-            return in(jvm, scenario, checks, options);
+            return in(jvm, scenario);
         } finally {
             synchronized (BUSY) {
                 BUSY.remove(jvm);
@@ -60,12 +60,11 @@ public record Attempt(
         }
     }
 
-    static Attempt in(
-            SimulatedJvm jvm, Scenario scenario, List<String> checks, NodeOptions options) {
-        long nanos = jvm.attempt(scenario, options).nanos();
+    static Attempt in(SimulatedJvm jvm, Scenario scenario) {
+        long nanos = jvm.attempt(scenario).nanos();
         RunDirectory directory = jvm.lastTry();
         OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault());
-        directory.write(Session.facts(scenario.spec(), checks, 0, now, "", List.of()).inSearch());
+        directory.write(Session.facts(scenario, 0, now, "", List.of()).inSearch());
         CheckPrograms.write(directory, scenario.spec().checkPrograms());
         RecordDigests.write(directory);
         RunRecord record = JudgedRun.record(directory);

@@ -23,7 +23,6 @@ final class InsideRun {
     static final Path FOLDER = Path.of("run");
 
     static final String PLAN = "plan.json";
-    static final String OPTIONS = "options.txt";
     static final String HISTORY = "history.jsonl";
     static final String NODES = "nodes";
 
@@ -40,8 +39,7 @@ final class InsideRun {
 
     public static void main(String[] arguments) throws IOException {
         try {
-            Scenario scenario = PlanJson.read(Files.readString(FOLDER.resolve(PLAN)));
-            carryOut(scenario, NodeOptions.read(FOLDER.resolve(OPTIONS)));
+            carryOut(PlanJson.read(Files.readString(FOLDER.resolve(PLAN))));
         } catch (RuntimeException e) {
             e.printStackTrace();
             Files.writeString(FOLDER.resolve(FAILURE), Failure.inOneLine(e));
@@ -65,13 +63,10 @@ final class InsideRun {
         var unused = loop.after(PROGRESS_NANOS, () -> tellProgress(loop, runner, nodes));
     }
 
-    private static void carryOut(Scenario scenario, NodeOptions options) throws IOException {
-        Duration startTimeout = options.startTimeout();
+    private static void carryOut(Scenario scenario) throws IOException {
+        Duration startTimeout = scenario.rules().startTimeout();
         EventLoop loop = new EventLoop();
-        ClusterSpec spec =
-                LiveClusters.spec(scenario, FOLDER.resolve(NODES))
-                        .withStartTimeout(startTimeout)
-                        .allowing(options.allowed());
+        ClusterSpec spec = LiveClusters.spec(scenario, FOLDER.resolve(NODES));
         try (LiveCluster nodes = LiveClusters.create(scenario.spec().cluster(), spec, loop);
                 HistoryWriter history = new HistoryWriter(FOLDER.resolve(HISTORY))) {
             if (scenario.timing() != null) {
@@ -79,6 +74,9 @@ final class InsideRun {
             }
             Runner runner =
                     new Runner(scenario.spec(), scenario.plan(), nodes, history, 0, startTimeout);
+            if (scenario.spec().stopOnViolation()) {
+                runner.stopAtViolationOf(scenario.checks());
+            }
             NodeVisit.planIfAsked(nodes, loop);
             var unused = loop.after(0, () -> tellProgress(loop, runner, nodes));
             try {

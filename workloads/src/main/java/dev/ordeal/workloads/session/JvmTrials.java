@@ -15,13 +15,13 @@ public final class JvmTrials implements Trials {
     }
 
     @Override
-    public Simulation.Outcome run(Scenario scenario, List<String> checks) {
-        Simulation.Outcome outcome = Attempt.of(scenario, checks, NodeOptions.USUAL).outcome();
+    public Simulation.Outcome run(Scenario scenario) {
+        Simulation.Outcome outcome = Attempt.of(scenario).outcome();
         if (outcome.judgement().violated().isEmpty()) {
             return outcome;
         }
         try (SimulatedJvm fresh = SimulatedJvm.start(options)) {
-            return Attempt.in(fresh, scenario, checks, NodeOptions.USUAL).outcome();
+            return Attempt.in(fresh, scenario).outcome();
         }
     }
 }

@@ -67,7 +67,9 @@ public final class LiveClusters {
         RunSpec spec = scenario.spec();
         ClusterSpec wanted =
                 new ClusterSpec(spec.nodes(), directory, system(scenario), spec.seed())
-                        .withDiskKind(scenario.disk());
+                        .withDiskKind(scenario.disk())
+                        .withStartTimeout(scenario.rules().startTimeout())
+                        .allowing(scenario.rules().allowedFailures());
         if (scenario.plan().needs(Control.CLOCK)) {
             wanted = wanted.withClocks();
         }

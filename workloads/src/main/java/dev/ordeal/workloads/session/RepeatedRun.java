@@ -13,8 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Carries out a run of a [SimulatedJvm] again, in other JVMs, and compares.
-record RepeatedRun(
-        Scenario scenario, NodeOptions options, SimulatedJvm.Outcome first, boolean isInNewJvm) {
+record RepeatedRun(Scenario scenario, SimulatedJvm.Outcome first, boolean isInNewJvm) {
     private static final String UNREPEATED = "unrepeated.jsonl";
 
     /// Why the same seed gave another run; empty if it gave the same one.
@@ -53,7 +52,7 @@ record RepeatedRun(
             throws IOException {
         RunDirectory again = new RunDirectory(folder);
         try (SimulatedJvm jvm = newJvms.get()) {
-            return jvm.run(scenario, options, again, steps).equals(first)
+            return jvm.run(scenario, again, steps).equals(first)
                     && Files.mismatch(directory.history(), again.history()) < 0;
         }
     }

@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,15 +46,17 @@ record RunInputs(
     }
 
     /// To be called after the run.
-    static void write(RunDirectory directory, RunSpec spec, NodeOptions options) {
+    static void write(RunDirectory directory, Scenario scenario) {
+        RunSpec spec = scenario.spec();
+        List<String> allowed = scenario.rules().allowedFailures();
         Map<String, String> versions =
                 new TreeMap<>(Map.of("Ordeal", BUILD, "Java", Runtime.version().toString()));
         List<Path> plugins = RunOrigin.loadedPlugins();
         if (!plugins.isEmpty()) {
             versions.put("the plugins", Fingerprints.ofClasses(plugins));
         }
-        if (!options.allowed().isEmpty()) {
-            versions.put("--allow", options.allowed().toString());
+        if (!allowed.isEmpty()) {
+            versions.put("--allow", allowed.toString());
         }
         StoredJson.write(
                 directory.path().resolve(FILE),

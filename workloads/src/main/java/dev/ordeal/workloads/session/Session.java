@@ -65,11 +65,8 @@ public final class Session {
     private final OffsetDateTime at;
     private final RunDirectory directory;
     private String repeat;
-    private Duration startTimeout = ClusterSpec.START_TIMEOUT;
     private Consumer<String> notes = note -> {};
     private Consumer<String> progress = line -> {};
-    private List<String> ignored = List.of();
-    private List<String> allowed = List.of();
     private boolean ofSearch;
     private boolean listsItself = true;
 
@@ -110,6 +107,11 @@ public final class Session {
         this.repeat = Program.command("replay", directory.plan());
     }
 
+    /// Creates the folder of a new run, named after its scenario.
+    public static Session begin(Scenario scenario, Path results) {
+        return begin(scenario, results, scenario.spec().title());
+    }
+
     /// Creates the folder of a new run.
     ///
     /// @param title the end of the folder's name, after the time
@@ -123,12 +125,6 @@ public final class Session {
     /// Names this command line in the record, for repeating the run.
     public Session repeatedBy(String command) {
         repeat = command;
-        return this;
-    }
-
-    /// Gives the nodes this time to start, and more while they make progress.
-    public Session withStartTimeout(Duration timeout) {
-        startTimeout = timeout;
         return this;
     }
 
@@ -171,19 +167,6 @@ public final class Session {
                                         atNanos / 1e9,
                                         port));
         debugging = new SimulatedJvm.Debugging(port, atNanos, waits);
-        return this;
-    }
-
-    public Session ignoring(List<String> checks) {
-        ignored = checks;
-        return this;
-    }
-
-    /// Expects failures of nodes with one of these texts.
-    ///
-    /// @param failures as in [LogRules][dev.ordeal.nemesis.system.LogRules]
-    public Session allowing(List<String> failures) {
-        allowed = failures;
         return this;
     }
 
@@ -245,7 +228,7 @@ public final class Session {
         VirtualTime virtual = new VirtualTime();
         Drive time = simulated ? virtual : loop;
         long originNanos = time.nanos();
-        directory.write(facts(scenario.spec(), originNanos));
+        directory.write(facts(scenario, originNanos));
         try (Cluster nodes =
                         simulated
                                 ? Simulation.cluster(scenario, directory.nodes(), virtual)
@@ -254,21 +237,27 @@ public final class Session {
             Scenario possible = adapt(adaptation, nodes, originNanos);
             RunSpec spec = scenario.spec();
             Runner runner =
-                    new Runner(spec, possible.plan(), nodes, history, originNanos, startTimeout);
+                    new Runner(
+                            spec,
+                            possible.plan(),
+                            nodes,
+                            history,
+                            originNanos,
+                            scenario.rules().startTimeout());
             if (scenario.spec().stopOnViolation()) {
-                runner.stopAtViolationOf(checks(scenario.spec()));
+                runner.stopAtViolationOf(scenario.checks());
             }
             enter(() -> time.after(0, runner::interrupt));
             Runnable endOfWatching = watcher.watch(time, runner);
             try {
                 if (simulated) {
                     Simulation.carryOut(scenario.spec(), runner, virtual, directory::publish);
-                    RunInputs.write(directory, spec, nodeOptions());
+                    RunInputs.write(directory, possible);
                 } else {
                     time.runUntil(runner.start());
                     // Only now the system is certainly downloaded and knows its version, on which
                     // its reservations depend.
-                    directory.write(facts(possible.spec(), originNanos));
+                    directory.write(facts(possible, originNanos));
                     directory.publish();
                     time.runUntil(runner.run());
                 }
@@ -283,15 +272,11 @@ public final class Session {
     private Scenario adapt(Adaptation adaptation, Cluster nodes, long originNanos) {
         Scenario possible = adaptation.to(scenario, nodes);
         adapted = possible;
-        directory.write(facts(possible.spec(), originNanos));
+        directory.write(facts(possible, originNanos));
         Folders.write(directory.plan(), PlanJson.write(possible));
         CheckPrograms.write(directory, possible.spec().checkPrograms());
         RunOrigin.write(directory.path(), possible.spec());
         return possible;
-    }
-
-    private NodeOptions nodeOptions() {
-        return new NodeOptions(startTimeout, allowed);
     }
 
     private List<String> options() {
@@ -303,7 +288,7 @@ public final class Session {
         if (scenario.spec().cluster() != ClusterKind.JVM) {
             LinuxCluster.requireMachine(); // Before there is a record: no seed is to blame.
         }
-        directory.write(facts(scenario.spec(), 0));
+        directory.write(facts(scenario, 0));
         Scenario possible;
         try (Cluster never = cluster(new EventLoop())) {
             possible = adapt(adaptation, never, 0);
@@ -324,15 +309,15 @@ public final class Session {
         }
         enter(jvm::kill);
         try {
-            SimulatedJvm.Outcome outcome = jvm.run(possible, nodeOptions(), directory, null);
+            SimulatedJvm.Outcome outcome = jvm.run(possible, directory, null);
             if (endWith(null)) {
                 jvm.close(); // It may have been killed since.
             } else {
                 jvm.release();
             }
-            RunInputs.write(directory, possible.spec(), nodeOptions());
+            RunInputs.write(directory, possible);
             writeNotes(List.of());
-            return new RepeatedRun(possible, nodeOptions(), outcome, isNew);
+            return new RepeatedRun(possible, outcome, isNew);
         } catch (ClusterException e) {
             if (endWith(null)) {
                 if (jvm.cut(directory)) {
@@ -356,7 +341,7 @@ public final class Session {
         ChangedFiles.sentence(directory.nodes()).ifPresent(sentences::add);
         sentences.addAll(FileNotes.sentences(directory.nodes()));
         sentences.addAll(more);
-        directory.write(facts(possible.spec(), 0, sentences));
+        directory.write(facts(possible, 0, sentences));
     }
 
     private JudgedRun noted(JudgedRun judged, List<String> sentences) {
@@ -415,10 +400,7 @@ public final class Session {
     /// Tries a variant of the scenario.
     private Verdict verdictOf(Scenario variant) {
         try (SimulatedJvm jvm = newJvm()) {
-            return Attempt.in(jvm, variant, checks(variant.spec()), nodeOptions())
-                    .outcome()
-                    .judgement()
-                    .verdict();
+            return Attempt.in(jvm, variant).outcome().judgement().verdict();
         } catch (ClusterException e) {
             return new Verdict.Undecided(Failure.inOneLine(e));
         }
@@ -472,29 +454,26 @@ public final class Session {
     }
 
     private ClusterSpec spec() {
-        return LiveClusters.spec(scenario, directory.nodes())
-                .withStartTimeout(startTimeout)
-                .allowing(allowed)
-                .withNotes(notes);
+        return LiveClusters.spec(scenario, directory.nodes()).withNotes(notes);
     }
 
-    private RunFacts facts(RunSpec spec, long originNanos) {
-        return facts(spec, originNanos, reservations(spec));
+    private RunFacts facts(Scenario run, long originNanos) {
+        return facts(run, originNanos, reservations(run.spec()));
     }
 
-    private RunFacts facts(RunSpec spec, long originNanos, List<String> reservations) {
-        RunFacts facts = facts(spec, checks(spec), originNanos, at, repeat, reservations);
+    private RunFacts facts(Scenario run, long originNanos, List<String> reservations) {
+        RunFacts facts = facts(run, originNanos, at, repeat, reservations);
         return ofSearch ? facts.inSearch() : facts;
     }
 
     /// The specification of a run, as the judge and the reports read it.
     static RunFacts facts(
-            RunSpec spec,
-            List<String> checks,
+            Scenario scenario,
             long originNanos,
             OffsetDateTime at,
             String repeat,
             List<String> reservations) {
+        RunSpec spec = scenario.spec();
         return new RunFacts(
                 spec.workload().name(),
                 spec.systemName(),
@@ -510,15 +489,11 @@ public final class Session {
                 spec.bug(),
                 spec.fsync(),
                 spec.stopOnViolation(),
-                checks,
+                scenario.checks(),
                 originNanos,
                 at.toString(),
                 repeat,
                 reservations);
-    }
-
-    private List<String> checks(RunSpec spec) {
-        return spec.checks().stream().filter(check -> !ignored.contains(check)).toList();
     }
 
     /// What the maintainers of the system do not promise under these faults.

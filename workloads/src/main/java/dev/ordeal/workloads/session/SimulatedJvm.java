@@ -191,16 +191,15 @@ final class SimulatedJvm implements AutoCloseable {
     ///
     /// @param steps a file for every step; null: none is written
     /// @throws ClusterException if the run failed
-    Outcome run(
-            Scenario scenario, NodeOptions options, RunDirectory directory, @Nullable Path steps) {
-        return carryOut(scenario, options, directory, steps);
+    Outcome run(Scenario scenario, RunDirectory directory, @Nullable Path steps) {
+        return carryOut(scenario, directory, steps);
     }
 
     /// Carries out a run that needs no record. Its files are in [#lastTry] until the next run.
     ///
     /// @throws ClusterException if the run failed
-    Outcome attempt(Scenario scenario, NodeOptions options) {
-        return carryOut(scenario, options, null, null);
+    Outcome attempt(Scenario scenario) {
+        return carryOut(scenario, null, null);
     }
 
     RunDirectory lastTry() {
@@ -208,10 +207,7 @@ final class SimulatedJvm implements AutoCloseable {
     }
 
     private Outcome carryOut(
-            Scenario scenario,
-            NodeOptions options,
-            @Nullable RunDirectory directory,
-            @Nullable Path steps) {
+            Scenario scenario, @Nullable RunDirectory directory, @Nullable Path steps) {
         Path run = folder.path().resolve(InsideRun.FOLDER);
         runs++;
         isInStep = false;
@@ -223,7 +219,6 @@ final class SimulatedJvm implements AutoCloseable {
             }
             Files.createDirectories(run);
             Files.writeString(run.resolve(InsideRun.PLAN), PlanJson.write(scenario.fromAnywhere()));
-            options.write(run.resolve(InsideRun.OPTIONS));
             String kind = directory == null ? TRY : RECORDED;
             String file = steps == null ? "" : steps.toAbsolutePath().toString();
             long at = debugging == null ? -1 : debugging.atNanos();

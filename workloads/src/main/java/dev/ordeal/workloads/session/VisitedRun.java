@@ -38,10 +38,10 @@ public final class VisitedRun implements AutoCloseable {
     /// Carries out the run up to the visit; empty if it ends earlier.
     ///
     /// @throws ClusterException if it fails before
-    public Optional<NodeVisit.Answer> goTo(NodeVisit visit, NodeOptions options)
+    public Optional<NodeVisit.Answer> goTo(NodeVisit visit)
             throws IOException, InterruptedException {
         visit.write(directory);
-        FutureTask<?> run = new FutureTask<>(() -> jvm.attempt(scenario, options));
+        FutureTask<?> run = new FutureTask<>(() -> jvm.attempt(scenario));
         Thread.ofPlatform().daemon().start(run);
         while (!run.isDone() && NodeVisit.answer(directory).isEmpty()) {
             Thread.sleep(POLL_MILLIS);

@@ -91,10 +91,8 @@ final class Candidates implements AutoCloseable {
     }
 
     private Optional<Simulation.Outcome> run(Scenario scenario) {
-        List<String> checks =
-                scenario.spec().checks().stream().filter(violation.check()::equals).toList();
         try {
-            return Optional.of(trials.run(scenario, checks))
+            return Optional.of(trials.run(scenario.checkingOnly(violation.check())))
                     .filter(outcome -> violation.isIn(outcome.judgement()));
         } catch (CancellationException givenUp) {
             over = true;

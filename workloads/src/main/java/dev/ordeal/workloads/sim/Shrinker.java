@@ -88,7 +88,7 @@ public final class Shrinker {
     /// Shrinks a scenario with several runs in parallel. Blocks until the search ends. The result is empty if the scenario has no
     /// violation.
     ///
-    /// @param trials carries out the runs, such as [Simulation#run(Scenario, List)]
+    /// @param trials carries out the runs, such as [Simulation#run(Scenario)]
     /// @param choice selects the violation to keep from the judgement of the scenario
     /// @param onProgress called repeatedly on the calling thread; false stops the search, and the smallest scenario so far is
     /// returned
@@ -99,7 +99,7 @@ public final class Shrinker {
             Bounds bounds,
             int threads,
             Predicate<Progress> onProgress) {
-        Simulation.Outcome first = trials.run(scenario, scenario.spec().checks());
+        Simulation.Outcome first = trials.run(scenario);
         Optional<Violation> violation = choice.apply(first.judgement());
         if (violation.isEmpty()) {
             return Optional.empty();

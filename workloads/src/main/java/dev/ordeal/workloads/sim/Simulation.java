@@ -142,20 +142,13 @@ public final class Simulation {
     /// @throws IllegalStateException as [#run(Draw)]
     public static Outcome run(Draw draw, List<String> ignored) {
         try {
-            Scenario scenario = draw.scenario();
-            List<String> checks = new ArrayList<>(scenario.spec().checks());
-            checks.removeAll(ignored);
-            return run(scenario, checks);
+            return run(draw.scenario().ignoring(ignored));
         } catch (RuntimeException e) {
             throw new IllegalStateException("seed " + draw.spec().seed() + ": " + e, e);
         }
     }
 
     public static Outcome run(Scenario scenario) {
-        return run(scenario, scenario.spec().checks());
-    }
-
-    public static Outcome run(Scenario scenario, List<String> checks) {
         VirtualTime time = new VirtualTime();
         HistoryInMemory history = new HistoryInMemory();
         try (SimulatedCluster cluster = cluster(scenario, IN_MEMORY, time, false, null)) {
@@ -167,7 +160,8 @@ public final class Simulation {
             // A run that was stopped has no end, as in its files.
             RecordState state = new RecordState(true, List.of(), List.of(), List.of());
             RunRecord run =
-                    new RunRecord(history.history(), nodes.streams(), checks, expected, state);
+                    new RunRecord(
+                            history.history(), nodes.streams(), scenario.checks(), expected, state);
             Judgement judgement = new Judge().judge(run, Bounds.defaults());
             Coverage coverage = Coverage.of(run.history());
             coverage.count(Coverage.REPEATED, runner.repeated());
@@ -211,7 +205,16 @@ public final class Simulation {
     private static Runner carryOut(
             Scenario scenario, SimulatedCluster cluster, VirtualTime time, HistoryLog history) {
         Runner runner =
-                new Runner(scenario.spec(), scenario.plan(), cluster, history, ORIGIN_NANOS);
+                new Runner(
+                        scenario.spec(),
+                        scenario.plan(),
+                        cluster,
+                        history,
+                        ORIGIN_NANOS,
+                        scenario.rules().startTimeout());
+        if (scenario.spec().stopOnViolation()) {
+            runner.stopAtViolationOf(scenario.checks());
+        }
         carryOut(scenario.spec(), runner, time, () -> {});
         return runner;
     }

@@ -2,7 +2,6 @@ package dev.ordeal.workloads.sim;
 
 import dev.ordeal.workloads.plan.Scenario;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -36,9 +35,9 @@ public final class TimedTrials implements Trials {
     ///
     /// @throws CancellationException if they are [over][#isOver()] before the run is
     @Override
-    public Simulation.Outcome run(Scenario scenario, List<String> checks) {
+    public Simulation.Outcome run(Scenario scenario) {
         long beganNanos = System.nanoTime();
-        FutureTask<Simulation.Outcome> run = new FutureTask<>(() -> trials.run(scenario, checks));
+        FutureTask<Simulation.Outcome> run = new FutureTask<>(() -> trials.run(scenario));
         await(Thread.ofPlatform().daemon().start(run));
         if (run.state() == Future.State.FAILED) {
             throw run.exceptionNow() instanceof RuntimeException e

@@ -62,7 +62,7 @@ record ExploredRuns(Violations violations, Path results, PrintWriter out) {
         try {
             Scenario scenario = Plans.read(results.resolve(plan));
             JudgedRun judged =
-                    command.begin(scenario, results)
+                    Session.begin(command.withRules(scenario), results)
                             .ofSearch()
                             .run(LiveClusters::requireFaults, Session.Watcher.NONE);
             if (judged.exitCode() == ExitCode.VIOLATED.number()) {
@@ -94,7 +94,7 @@ record ExploredRuns(Violations violations, Path results, PrintWriter out) {
 
                     @Override
                     public Session begin(Scenario scenario) {
-                        return command.begin(scenario, results);
+                        return Session.begin(scenario, results);
                     }
 
                     @Override

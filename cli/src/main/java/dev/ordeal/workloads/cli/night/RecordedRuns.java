@@ -82,7 +82,7 @@ final class RecordedRuns {
         arguments.addAll(List.of("--seed", Long.toString(seed)));
         RunCommand run = Campaign.run(arguments);
         Scenario scenario = run.scenario(run.spec());
-        Session session = run.begin(scenario, results).ofSearch();
+        Session session = Session.begin(scenario, results).ofSearch();
         JudgedRun judged = carryOut(session.repeatedBy(command(arguments)));
         turn.count(ExitCode.of(judged.judgement().verdict()));
         RunSummary summary = RunSummary.read(session.directory());

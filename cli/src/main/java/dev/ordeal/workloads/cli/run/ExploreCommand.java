@@ -12,10 +12,8 @@ import dev.ordeal.workloads.explore.Exploration;
 import dev.ordeal.workloads.explore.Journal;
 import dev.ordeal.workloads.explore.SearchSummary;
 import dev.ordeal.workloads.explore.Space;
-import dev.ordeal.workloads.explore.Tries;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Program;
-import dev.ordeal.workloads.session.Session;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -181,11 +179,10 @@ public final class ExploreCommand extends OrdealCommand {
     ///
     /// @throws WrongArgument if one is wrong
     public Space space(long chosenSeed) {
-        return narrowing.space(workload, chosenSeed, systemOptions);
+        return narrowing.space(workload, chosenSeed, systemOptions, record.rules);
     }
 
     public Exploration exploration(Space space, Path results, Exploration.Listener listener) {
-        Tries tries = record.tries(space.base());
         LinuxCluster.requireMachine();
         Journal journal =
                 new Journal(results.resolve("searches").resolve(title(space, space.base().seed())));
@@ -196,12 +193,12 @@ public final class ExploreCommand extends OrdealCommand {
         if (!resumes) {
             journal.clear();
         }
-        return new Exploration(space, tries, journal, listener);
+        return new Exploration(space, journal, listener);
     }
 
-    /// Begins the recorded run of a finding.
-    public Session begin(Scenario scenario, Path results) {
-        return record.session(scenario, results);
+    /// Adds the rules of these options to a stored plan, which may be too old to have any.
+    public Scenario withRules(Scenario stored) {
+        return record.rules.addTo(stored);
     }
 
     private String title(Space space, long ofSeed) {

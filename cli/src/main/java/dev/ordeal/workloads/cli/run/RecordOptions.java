@@ -2,11 +2,9 @@ package dev.ordeal.workloads.cli.run;
 
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
-import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.workloads.cli.terminal.IgnoreOption;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.LiveLine;
 import dev.ordeal.workloads.cli.terminal.Output;
@@ -14,14 +12,11 @@ import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.ProgressLine;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
-import dev.ordeal.workloads.explore.Tries;
-import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
-import dev.ordeal.workloads.session.NodeOptions;
 import dev.ordeal.workloads.session.Session;
 import dev.ordeal.workloads.session.Session.Adaptation;
 import java.io.IOException;
@@ -29,7 +24,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -56,27 +50,12 @@ final class RecordOptions {
     private boolean keep;
 
     @Option(
-            names = "--start-timeout",
-            paramLabel = "DURATION",
-            defaultValue = "60s",
-            description =
-                    "How long the nodes may take to start and to answer. Default: ${DEFAULT-VALUE}, and up to ten times as long while they write to their directories.")
-    private Duration startTimeout;
-
-    @Option(
             names = "--private",
             description =
                     "Let only this user read the directory for the records, those of earlier runs too.")
     private boolean isPrivate;
 
-    @Option(
-            names = "--allow",
-            paramLabel = "TEXT",
-            description =
-                    "A node may end by itself, or write a failure to its log, if this text is in the line that says why, or in its exit code: \"exit code 3\". Repeatable. Between two slashes it is a regular expression.")
-    private List<String> allowed = List.of();
-
-    @Mixin private IgnoreOption ignore;
+    @Mixin RuleOptions rules;
     @Mixin private ResultsOption results;
     @Mixin PluginsOption plugins;
 
@@ -106,29 +85,6 @@ final class RecordOptions {
             }
         }
         return folder;
-    }
-
-    /// Begins a run with the options that say how nodes are started and which findings count.
-    ///
-    /// @throws WrongArgument if one of them is wrong; then there is no folder for the run
-    Session session(Scenario scenario, Path folder) {
-        List<String> ignored = ignore.checks(scenario.spec().checks());
-        List<String> failures = failures();
-        Session session = Session.begin(scenario, folder, scenario.spec().title());
-        return session.ignoring(ignored).allowing(failures).withStartTimeout(startTimeout);
-    }
-
-    private List<String> failures() {
-        try {
-            return new LogRules(List.of(), allowed).allowed();
-        } catch (IllegalArgumentException e) {
-            throw new WrongArgument("--allow: " + e.getMessage(), e);
-        }
-    }
-
-    /// The same options for runs without a record.
-    Tries tries(RunSpec spec) {
-        return new Tries(new NodeOptions(startTimeout, failures()), ignore.checks(spec.checks()));
     }
 
     /// @throws WrongArgument if the cluster cannot carry out the scenario
@@ -165,17 +121,13 @@ final class RecordOptions {
         }
     }
 
-    NodeOptions nodeOptions() {
-        return new NodeOptions(startTimeout, allowed);
-    }
-
     /// Lets a debugger into the next run.
     void debuggedAt(int port, long atNanos) {
         debugging = session -> session.debuggedAt(port, atNanos);
     }
 
     Session begin(Scenario scenario, String repeat) {
-        Session session = debugging.apply(session(scenario, results()));
+        Session session = debugging.apply(Session.begin(scenario, results()));
         // logback-ordeal.xml reads this once, so the first of several runs has the log of all.
         System.setProperty("ordeal.tool.log", session.directory().toolLog().toString());
         return session.repeatedBy(repeat).withNotes(this::print);

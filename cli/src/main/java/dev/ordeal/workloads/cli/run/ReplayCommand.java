@@ -151,7 +151,7 @@ public final class ReplayCommand extends OrdealCommand {
             WrongArgument.when(debug < 1 || debug > 65_535, "--debug must be a port, such as 5005");
             record.debuggedAt(debug, at == null ? 0 : nanos(at));
         }
-        Scenario scenario = disk.applyTo(on(kind, recorded));
+        Scenario scenario = record.rules.addTo(disk.applyTo(on(kind, recorded)));
         if (recorded.disk() == DiskKind.STRICT
                 && !kind.hasDiskKinds()
                 && LiveClusters.needsDisks(recorded)) {
@@ -167,7 +167,7 @@ public final class ReplayCommand extends OrdealCommand {
                             new NodeVisit(nanos(at), exec, command),
                             root.binaryOutput(),
                             err())
-                    .carryOut(record.nodeOptions());
+                    .carryOut();
         }
         return record.carryOut(
                 scenario,

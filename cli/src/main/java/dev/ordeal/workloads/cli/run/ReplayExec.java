@@ -8,7 +8,6 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.session.NodeOptions;
 import dev.ordeal.workloads.session.VisitedRun;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -34,7 +33,7 @@ record ReplayExec(
     private static final int NOT_FOUND = 127;
 
     /// Returns the exit code of the command.
-    int carryOut(NodeOptions options) throws IOException, InterruptedException {
+    int carryOut() throws IOException, InterruptedException {
         ClusterKind kind = scenario.spec().cluster();
         WrongArgument.when(
                 kind != ClusterKind.VIRTUAL && kind != ClusterKind.JVMS,
@@ -47,7 +46,7 @@ record ReplayExec(
                 String.join(", ", nodes));
         try (VisitedRun run = new VisitedRun(scenario, err::println)) {
             NodeVisit.Answer answer =
-                    run.goTo(visit, options)
+                    run.goTo(visit)
                             .orElseThrow(() ->
                                     new WrongArgument("--at: the run ends before %s", time()));
             err.println(

@@ -31,7 +31,6 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
-import dev.ordeal.workloads.session.Session;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
@@ -320,11 +319,6 @@ public final class RunCommand extends OrdealCommand {
         return new WorkerRun(ordeal, Path.of("").toAbsolutePath().toString(), arguments);
     }
 
-    /// Begins a run of a night.
-    public Session begin(Scenario scenario, Path results) {
-        return record.session(scenario, results);
-    }
-
     public Scenario scenario(RunSpec spec) {
         Conditions calm = Conditions.calm(tuning(spec));
         FaultPace faultPace = faultPace(pace);
@@ -336,7 +330,7 @@ public final class RunCommand extends OrdealCommand {
         WrongArgument.when(
                 !pace.isEmpty() && !spec.faults().isEmpty() && scenario.plan().strikes().isEmpty(),
                 "no fault of --pace fits into --time: use a longer time, or shorter faults");
-        return disk.applyTo(scenario.withDisk(DiskKind.drawn(spec.seed())));
+        return record.rules.addTo(disk.applyTo(scenario.withDisk(DiskKind.drawn(spec.seed()))));
     }
 
     static FaultPace faultPace(String pace) {

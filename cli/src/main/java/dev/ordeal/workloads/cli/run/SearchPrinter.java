@@ -55,7 +55,7 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
 
     @Override
     public Session begin(Scenario scenario) {
-        return record.session(scenario, record.results());
+        return Session.begin(scenario, record.results());
     }
 
     @Override

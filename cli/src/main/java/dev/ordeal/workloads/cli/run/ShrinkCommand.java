@@ -120,12 +120,13 @@ public final class ShrinkCommand extends OrdealCommand {
             description = "The time limit. Default: 2m in simulation, otherwise 10m.")
     private @Nullable Duration within;
 
+    @Mixin private RuleOptions rules;
     @Mixin private ResultsOption results;
     @Mixin PluginsOption plugins;
 
     @Override
     public Integer call() {
-        Scenario given = scenario();
+        Scenario given = rules.addTo(scenario());
         ClusterKind kind = given.spec().cluster();
         boolean inJvm = kind.isVirtual();
         boolean isElsewhere = !inJvm && kind != ClusterKind.SIM;

@@ -10,6 +10,7 @@ import dev.ordeal.workloads.cli.terminal.SystemOptions;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.explore.Space;
 import dev.ordeal.workloads.explore.Tolerance;
+import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -101,7 +102,7 @@ final class SpaceOptions {
     private String cluster = ClusterKind.VIRTUAL.toString();
 
     /// @throws WrongArgument if an option is wrong
-    Space space(String workload, long seed, SystemOptions systemOptions) {
+    Space space(String workload, long seed, SystemOptions systemOptions, RuleOptions rules) {
         ClusterKind kind = Clusters.kind(cluster, ClusterKind.values());
         WrongArgument.when(
                 !kind.hasDiskKinds(),
@@ -137,12 +138,14 @@ final class SpaceOptions {
                                     ? Tolerance.faults(calm)
                                     : Tolerance.parse(faults, calm));
             LiveClusters.requireFaults(base);
+            Scenario finding = finding(base);
             return new Space(
                     base,
+                    rules.addTo(finding == null ? RunRules.DEFAULT : finding.rules(), base),
                     fixed,
                     pace.isEmpty() ? null : RunCommand.faultPace(pace),
                     disk == null ? null : DiskOption.kind(disk),
-                    finding(base));
+                    finding);
         });
     }
 

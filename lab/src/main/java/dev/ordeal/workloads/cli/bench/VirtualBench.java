@@ -8,7 +8,6 @@ import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.session.Attempt;
 import dev.ordeal.workloads.session.LiveClusters;
-import dev.ordeal.workloads.session.NodeOptions;
 import dev.ordeal.workloads.session.ProcessorTime;
 import dev.ordeal.workloads.session.Session;
 import java.io.IOException;
@@ -76,7 +75,7 @@ final class VirtualBench implements Callable<Integer> {
             LongConsumer recorded =
                     seed -> {
                         Session session =
-                                run.begin(run.scenario(spec.withSeed(seed)), results)
+                                Session.begin(run.scenario(spec.withSeed(seed)), results)
                                         .ofSearch()
                                         .unlisted();
                         session.run(LiveClusters::requireFaults, Session.Watcher.NONE);
@@ -90,11 +89,7 @@ final class VirtualBench implements Callable<Integer> {
                     table,
                     "a try without a record",
                     measure(seed -> {
-                        var unused =
-                                Attempt.of(
-                                        run.scenario(spec.withSeed(seed)),
-                                        spec.checks(),
-                                        NodeOptions.USUAL);
+                        var unused = Attempt.of(run.scenario(spec.withSeed(seed)));
                     }));
             PrintWriter out = command.commandLine().getOut();
             out.println("machine: " + Machine.description());

@@ -50,8 +50,7 @@ record ClusterHunt(ClusterKind kind, Path results, List<String> ignored) impleme
 
     /// Makes one run, and returns the findings with a violation.
     private List<Finding> run(Scenario scenario) {
-        Session session =
-                Session.begin(scenario, results, scenario.spec().title()).ignoring(ignored);
+        Session session = Session.begin(scenario.ignoring(ignored), results);
         List<Finding> violated =
                 session.run(ClusterHunt::possible, Session.Watcher.NONE).judgement().violated();
         if (violated.isEmpty()) {

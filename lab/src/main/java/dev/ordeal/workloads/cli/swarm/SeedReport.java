@@ -139,8 +139,10 @@ final class SeedReport {
         String title = "sim-" + draw.spec().title();
         try {
             Session session =
-                    Session.begin(draw.scenario(), records, title).repeatedBy(repeat).ofSearch();
-            judged = session.ignoring(work.ignored()).simulate();
+                    Session.begin(draw.scenario().ignoring(work.ignored()), records, title)
+                            .repeatedBy(repeat)
+                            .ofSearch();
+            judged = session.simulate();
         } catch (RecordException | UncheckedIOException e) {
             return "not recorded in " + records + ": " + Failure.inOneLine(e);
         }

@@ -156,18 +156,22 @@ final class VirtualRunIT {
         Scenario scenario =
                 PlanJson.read(Files.readString(folder.resolve("results/latest/plan.json")));
         beforeServer("import time\nwhile True: print('warming up', flush=True); time.sleep(0.001)");
-        Session session = Session.begin(scenario, folder.resolve("results"), "slow");
+        Session session =
+                Session.begin(
+                        scenario.withRules(scenario.rules().withStartTimeout(Duration.ofDays(1))),
+                        folder.resolve("results"),
+                        "slow");
         Path log = session.directory().node("n1").resolve("node.log");
         List<String> lines = new CopyOnWriteArrayList<>();
 
         var unused =
-                session.withStartTimeout(Duration.ofDays(1))
-                        .withProgress(line -> {
-                            if (line.contains("waiting") && log.toFile().length() > 0) {
-                                lines.add(line);
-                                session.interrupt();
-                            }
-                        })
+                session.withProgress(
+                                line -> {
+                                    if (line.contains("waiting") && log.toFile().length() > 0) {
+                                        lines.add(line);
+                                        session.interrupt();
+                                    }
+                                })
                         .run(LiveClusters::requireFaults, Session.Watcher.NONE);
 
         assertThat(lines.getFirst()).matches("at [0-9.]+ s: waiting for n1 to serve .*");

@@ -1,0 +1,42 @@
+package dev.ordeal.workloads.plan;
+
+import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.system.LogRules;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What counts as a failure in a run. A plan stores its rules, so that every run of it is judged in the same way.
+///
+/// @param ignoredChecks the names of the checks that do not judge the run
+/// @param allowedFailures the expected failures of nodes, as texts or patterns of [LogRules]
+/// @param startTimeout how long the nodes may take to start; they get more time while they make progress
+public record RunRules(
+        List<String> ignoredChecks, List<String> allowedFailures, Duration startTimeout) {
+    public static final RunRules DEFAULT =
+            new RunRules(List.of(), List.of(), ClusterSpec.START_TIMEOUT);
+
+    /// @throws IllegalArgumentException if an allowed failure is empty, or an invalid regular expression
+    public RunRules {
+        ignoredChecks = List.copyOf(ignoredChecks);
+        allowedFailures = new LogRules(List.of(), allowedFailures).allowed();
+    }
+
+    /// Adds checks to the ignored ones.
+    public RunRules ignoring(List<String> checks) {
+        return new RunRules(union(ignoredChecks, checks), allowedFailures, startTimeout);
+    }
+
+    /// Adds failures to the allowed ones.
+    public RunRules allowing(List<String> failures) {
+        return new RunRules(ignoredChecks, union(allowedFailures, failures), startTimeout);
+    }
+
+    public RunRules withStartTimeout(Duration timeout) {
+        return new RunRules(ignoredChecks, allowedFailures, timeout);
+    }
+
+    private static List<String> union(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
+}
