@@ -43,7 +43,6 @@
     <module>workloads</module>
     <module>junit</module>
     <module>cli</module>
-    <module>plugins</module>
     <module>lab</module>
     <module>proofs</module>
     <module>bom</module>
@@ -193,11 +192,6 @@
       <dependency>
         <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-junit</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.ordeal</groupId>
-        <artifactId>ordeal-plugins</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -74,11 +74,6 @@
       </dependency>
       <dependency>
         <groupId>dev.ordeal</groupId>
-        <artifactId>ordeal-plugins</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-lab</artifactId>
         <version>${project.version}</version>
       </dependency>

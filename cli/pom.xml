@@ -83,6 +83,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- SparkDriver compiles it where Spark is. -->
+        <directory>../spark/src/main/java/dev/ordeal/spark</directory>
+        <includes>
+          <include>SparkCampaign.java</include>
+        </includes>
+        <targetPath>dev/ordeal/workloads/spark</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

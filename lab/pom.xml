@@ -48,11 +48,6 @@
       <artifactId>ordeal-cli</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.ordeal</groupId>
-      <artifactId>ordeal-plugins</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -146,8 +146,6 @@
                 <root>${project.basedir}/../junit/src/test/java</root>
                 <root>${project.basedir}/../cli/src/main/java</root>
                 <root>${project.basedir}/../cli/src/test/java</root>
-                <root>${project.basedir}/../plugins/src/main/java</root>
-                <root>${project.basedir}/../plugins/src/test/java</root>
                 <root>${project.basedir}/../lab/src/main/java</root>
                 <root>${project.basedir}/../lab/src/test/java</root>
                 <root>${project.basedir}/../proofs/src/test/java</root>

@@ -43,7 +43,6 @@ final class ArchitectureTest {
                     "workloads",
                     "junit",
                     "cli",
-                    "plugins",
                     "node",
                     "lab");
 
@@ -135,10 +134,6 @@ final class ArchitectureTest {
                         "checker", "virtual", "nemesis", "systems", "record", "workloads")
                 .whereLayer("cli")
                 .mayOnlyAccessLayers("checker", "nemesis", "systems", "record", "workloads")
-                .whereLayer("plugins")
-                .mayOnlyAccessLayers("checker", "nemesis", "systems", "record", "workloads", "cli")
-                .whereLayer("plugins")
-                .mayNotBeAccessedByAnyLayer()
                 .ensureAllClassesAreContainedInArchitecture()
                 .check(ALL);
     }

@@ -13,7 +13,9 @@ import dev.ordeal.workloads.cli.doctor.SystemsCommand;
 import dev.ordeal.workloads.cli.init.ClassPathCommand;
 import dev.ordeal.workloads.cli.init.CompletionCommand;
 import dev.ordeal.workloads.cli.init.InitCommand;
+import dev.ordeal.workloads.cli.night.BisectCommand;
 import dev.ordeal.workloads.cli.night.NightlyCommand;
+import dev.ordeal.workloads.cli.results.ExportCommand;
 import dev.ordeal.workloads.cli.results.ResultsCommand;
 import dev.ordeal.workloads.cli.results.ServeCommand;
 import dev.ordeal.workloads.cli.results.TimingCommand;
@@ -76,7 +78,9 @@ public final class Main implements BinaryOutput {
         TimingCommand.class,
         ResultsCommand.class,
         ServeCommand.class,
+        ExportCommand.class,
         NightlyCommand.class,
+        BisectCommand.class,
         DoctorCommand.class,
         SystemsCommand.class,
         CompletionCommand.class,

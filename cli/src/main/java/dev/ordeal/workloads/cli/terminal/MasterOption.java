@@ -32,8 +32,7 @@ public final class MasterOption {
         if (master == null || openConnection().isPresent()) {
             return Optional.empty();
         }
-        String missing = "--master needs dev.ordeal:ordeal-plugins on the class path";
-        MasterConnection connection = connection().orElseThrow(() -> new WrongArgument(missing));
+        MasterConnection connection = connection().orElseThrow();
         CommandLine ordeal = command.root().commandLine();
         List<String> arguments = ordeal.getParseResult().originalArgs();
         return Optional.of(connection.runConnected(master, arguments, ordeal.getErr()));

@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.workloads.campaign.Threads;
 import org.junit.jupiter.api.Test;
@@ -9,7 +8,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// The tool without a connection to other machines, as in the tests of this module.
 final class MasterOptionTest {
     @Command(name = "work")
     static final class Work {
@@ -26,12 +24,5 @@ final class MasterOptionTest {
         assertThat(master.isGiven()).isFalse();
         assertThat(master.answerElsewhere()).isEmpty();
         assertThat(master.campaign()).isInstanceOf(Threads.class);
-    }
-
-    @Test
-    void aMasterIsRefusedWithTheJarThatIsMissing() {
-        assertThatThrownBy(parsed("--master", "local[2]")::answerElsewhere)
-                .isInstanceOf(WrongArgument.class)
-                .hasMessage("--master needs dev.ordeal:ordeal-plugins on the class path");
     }
 }
