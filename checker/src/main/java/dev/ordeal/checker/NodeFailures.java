@@ -12,13 +12,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Checks that no node ended by itself or wrote a failure, such as a panic, to its log. What the faults of the run had caused is
-/// excused in the record.
+/// excused in the record. Output that could not be checked makes the finding undecided.
 final class NodeFailures {
     static final String NAME = "nodes";
 
     static final String ENDED = "a node ended by itself";
     static final String REPORTED = "a node reported a failure";
 
+    private static final int MAX_UNCHECKED = 3;
     private static final Pattern NUMBER = Pattern.compile("0x[0-9a-fA-F]+|[0-9]+");
 
     private NodeFailures() {}
@@ -26,8 +27,13 @@ final class NodeFailures {
     static Finding check(History history) {
         List<Evidence> failures = new ArrayList<>();
         Set<String> rules = new LinkedHashSet<>();
+        List<String> unchecked = new ArrayList<>();
         int excused = 0;
         for (NodeFailed failed : history.nemesis(NodeFailed.class).toList()) {
+            if (failed.isUnchecked()) {
+                unchecked.add(Printable.line(failed.sentence()));
+                continue;
+            }
             if (!failed.excuse().isEmpty()) {
                 excused++;
                 continue;
@@ -47,7 +53,8 @@ final class NodeFailures {
         Map<String, Object> figures = Map.of("failures", failures.size(), "excused", excused);
         List<Rule> broken = Rule.of(Rule.Kind.ALGORITHM, rules);
         String valid = none + (excused == 0 ? "" : others);
-        return Finding.of(NAME, failures, List.of(), valid, broken, figures);
+        List<String> open = unchecked.stream().limit(MAX_UNCHECKED).toList();
+        return Finding.of(NAME, failures, open, valid, broken, figures);
     }
 
     /// The same for two ends with the same cause, whose messages differ in numbers only.

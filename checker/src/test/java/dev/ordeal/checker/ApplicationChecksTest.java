@@ -137,4 +137,13 @@ final class ApplicationChecksTest {
         assertThat(finding.verdict().sentence())
                 .contains("none of 2 order operations succeeded: HTTP 404 no such path");
     }
+
+    @Test
+    void uncheckedOutputIsUndecidedAndHidesNoFailure() {
+        log.nemesis(NemesisEvent.NodeFailed.unchecked(1, "n1", "its log was truncated"));
+        assertThat(verdict(NodeFailures.NAME))
+                .isEqualTo(new Verdict.Undecided("n1: its log was truncated"));
+        log.nemesis(NemesisEvent.NodeFailed.asserting(2, "n1", "one leader", "", ""));
+        assertThat(verdict(NodeFailures.NAME)).isInstanceOf(Verdict.Violated.class);
+    }
 }

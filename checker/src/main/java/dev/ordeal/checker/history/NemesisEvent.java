@@ -156,6 +156,7 @@ public sealed interface NemesisEvent {
             String excuse)
             implements NemesisEvent {
         private static final String ASSERTION = "broken assertion: ";
+        private static final String UNCHECKED = "not checked";
 
         public NodeFailed {
             log = List.copyOf(log);
@@ -170,6 +171,15 @@ public sealed interface NemesisEvent {
             return new NodeFailed(timeNanos, node, "", ASSERTION + assertion, log, excuse);
         }
 
+        /// Some output of a node was lost or could not be checked. That is no finding, but it may hide one.
+        public static NodeFailed unchecked(long timeNanos, String node, String why) {
+            return new NodeFailed(timeNanos, node, "", why, List.of(), UNCHECKED);
+        }
+
+        public boolean isUnchecked() {
+            return excuse.equals(UNCHECKED);
+        }
+
         public NodeFailed at(long nanos) {
             return new NodeFailed(nanos, node, exit, reason, log, excuse);
         }
@@ -180,7 +190,7 @@ public sealed interface NemesisEvent {
 
         /// `n1 ended by itself: exit code 2, panic: …`.
         public String sentence() {
-            if (reason.startsWith(ASSERTION) && !hasEnded()) {
+            if (isUnchecked() || (reason.startsWith(ASSERTION) && !hasEnded())) {
                 return node + ": " + reason + (log.isEmpty() ? "" : " " + log.getFirst());
             }
             if (!hasEnded()) {

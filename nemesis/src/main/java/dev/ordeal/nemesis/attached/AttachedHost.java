@@ -14,7 +14,6 @@ import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.Attached.Ability;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +23,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Injects and lifts faults with the commands of an [Attached] system. It knows when each node was last started.
@@ -38,8 +38,8 @@ final class AttachedHost extends PublishedHost<String> {
     private final SortedSet<Link> cut = new TreeSet<>();
     private final Map<NodeId, Long> fetchedNanos = new ConcurrentHashMap<>();
 
-    /// How much of each log is in `node.log`.
-    private final Map<NodeId, Integer> logLength = new ConcurrentHashMap<>();
+    /// Each log as it was last fetched.
+    private final Map<NodeId, String> lastLogs = new ConcurrentHashMap<>();
 
     private boolean begun;
 
@@ -215,13 +215,24 @@ final class AttachedHost extends PublishedHost<String> {
         fetchedNanos.put(node, now);
         act(() -> {
             String log = system.log(node);
-            int known = logLength.getOrDefault(node, 0);
-            if (log.length() > known) {
-                Path file = directory(node).resolve("node.log");
-                Files.writeString(file, log.substring(known), CREATE, APPEND);
+            if (!log.isEmpty()) {
+                String added = newPart(lastLogs.getOrDefault(node, ""), log);
+                Files.writeString(directory(node).resolve("node.log"), added, CREATE, APPEND);
+                lastLogs.put(node, log);
             }
-            logLength.put(node, log.length());
         });
+    }
+
+    /// Mostly a log only grows. But it may also be rotated, begin anew with its node, or come from `tail`.
+    static String newPart(String earlier, String log) {
+        if (log.startsWith(earlier)) {
+            return log.substring(earlier.length());
+        }
+        Set<String> known = earlier.lines().collect(Collectors.toSet());
+        return log.lines()
+                .filter(line -> !known.contains(line))
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
     }
 
     /// Each question may be a command.

@@ -1,19 +1,22 @@
 package dev.ordeal.nemesis.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// What the tested programs assert, and what their logs are expected to show. Programs with the SDK of Antithesis write each assertion that
 /// they have, and those that they evaluate, as a JSON object a line into the file that an environment variable names.
@@ -21,15 +24,28 @@ import org.jspecify.annotations.Nullable;
 /// An assertion that must always hold is a failure once it does not. What must happen sometimes may be missing in one run, and should not in
 /// all runs of a search. Thread-safe.
 public final class Assertions {
-    private static final String VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";
+    private static final String FILE_VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";
 
-    /// In the folder of a node.
+    /// Names the directory of [#APPENDED_FILE].
+    public static final String DIRECTORY_VARIABLE = "ANTITHESIS_OUTPUT_DIR";
+
+    /// What the SDKs write. They empty it at the start of each process.
     public static final String FILE = "assertions.jsonl";
+
+    /// What programs without an SDK append to.
+    public static final String APPENDED_FILE = "sdk.jsonl";
+
+    /// Those of a node are in its folder; those of clients and test commands in the folder of all nodes.
+    public static final List<String> FILES = List.of(FILE, APPENDED_FILE);
+
+    private static final List<String> KINDS = List.of("always", "sometimes", "reachability");
 
     /// In the folder of all nodes: what was to happen in the run, and whether it did.
     private static final String SUMMARY = "expected.json";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /// Python writes `NaN` and `Infinity`.
+    private static final ObjectMapper JSON =
+            JsonMapper.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
 
     private final Map<String, Boolean> expected = new TreeMap<>();
 
@@ -39,30 +55,69 @@ public final class Assertions {
     Assertions(LogRules logs) {
         for (String rule : logs.expected()) {
             String what = "the log shows " + rule;
-            unseen.put(what, LogRules.anyOf(List.of(rule)));
+            unseen.put(what, LogRules.pattern(rule));
             expected.put(what, false);
         }
     }
 
-    /// The launch of a program that is to write down its assertions. Whoever names a file for them wants to read them himself.
+    /// The variables that make a program write its assertions into a directory.
+    public static Map<String, String> variables(Path directory) {
+        Path absolute = directory.toAbsolutePath();
+        return new TreeMap<>(
+                Map.of(
+                        FILE_VARIABLE,
+                        absolute.resolve(FILE).toString(),
+                        DIRECTORY_VARIABLE,
+                        absolute.toString()));
+    }
+
+    /// The launch of a program that is to write down its assertions. Users who set a variable themselves keep its file for themselves.
     static Launch asking(Launch launch, Placement inside) {
-        return launch.environment().containsKey(VARIABLE)
-                ? launch
-                : launch.env(
-                        VARIABLE, inside.directory().resolve(FILE).toAbsolutePath().toString());
+        Launch asking = launch;
+        for (var variable : variables(inside.directory()).entrySet()) {
+            if (!launch.environment().containsKey(variable.getKey())) {
+                asking = asking.env(variable.getKey(), variable.getValue());
+            }
+        }
+        return asking;
+    }
+
+    /// The same for a command.
+    public static Shell.Job asking(Shell.Job job, Path directory) {
+        Map<String, String> environment = variables(directory);
+        environment.putAll(job.environment());
+        return new Shell.Job(job.command(), environment, job.directory());
     }
 
     /// An assertion that does not hold.
     record Broken(String sentence, String details) {}
 
-    /// Reads a line of the file; null if it breaks nothing.
-    @Nullable Broken read(String line) {
-        JsonNode said;
-        try {
-            said = JSON.readTree(line).path("antithesis_assert");
-        } catch (JsonProcessingException e) {
-            return null; // A killed program leaves a part of a line.
+    /// Reads a line of a file, and passes on what it breaks. Programs write other events there, too.
+    ///
+    /// @return whether all of the line was understood
+    boolean read(String line, Consumer<Broken> onBroken) {
+        // A process that writes on after another one has emptied the file leaves a hole.
+        try (JsonParser parser = JSON.createParser(line.replace("\0", ""))) {
+            while (parser.nextToken() != null) {
+                JsonNode event = JSON.readTree(parser);
+                JsonNode assertion = event.path("antithesis_assert");
+                if (isWellFormed(assertion)) {
+                    evaluate(assertion, onBroken);
+                } else if (!assertion.isMissingNode() || !event.isObject()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            return false;
         }
+    }
+
+    private static boolean isWellFormed(JsonNode assertion) {
+        return assertion.has("hit") && KINDS.contains(assertion.path("assert_type").asText());
+    }
+
+    private void evaluate(JsonNode said, Consumer<Broken> onBroken) {
         boolean reached = said.path("hit").asBoolean();
         boolean holds = said.path("condition").asBoolean();
         boolean needed = said.path("must_hit").asBoolean();
@@ -83,9 +138,11 @@ public final class Assertions {
                     default -> false;
                 };
         JsonNode details = said.path("details");
-        return reached && broken
-                ? new Broken(what, details.isNull() || details.isEmpty() ? "" : details.toString())
-                : null;
+        if (reached && broken) {
+            onBroken.accept(
+                    new Broken(
+                            what, details.isNull() || details.isEmpty() ? "" : details.toString()));
+        }
     }
 
     private static String place(JsonNode location) {
@@ -101,10 +158,10 @@ public final class Assertions {
     }
 
     /// Takes a line of a node's log.
-    synchronized void logged(String line) {
+    synchronized void logged(String line, BoundedMatcher matcher) {
         unseen.entrySet()
                 .removeIf(each -> {
-                    boolean shown = each.getValue().matcher(line).find();
+                    boolean shown = matcher.find(each.getValue(), line).isPresent();
                     if (shown) {
                         expect(each.getKey(), true);
                     }

@@ -115,6 +115,11 @@ public interface Cluster extends AutoCloseable {
     /// Notifies the listener, on the scheduler's thread, of nodes that end without a fault, and of failures in the nodes' logs.
     default void onNodeFailure(Consumer<NodeFailed> listener) {}
 
+    /// Completes with a sentence, on the scheduler's thread, if a program writes more output than is checked. The run should end then.
+    default CompletableFuture<String> flood() {
+        return new CompletableFuture<>();
+    }
+
     /// Completes when the listener knows all that happened up to now.
     default CompletableFuture<Void> lookAtNodes() {
         return CompletableFuture.completedFuture(null);

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Says from its log why a program ended: the first error that led to its end, with its cause. The last line is often only a farewell,
@@ -40,11 +41,11 @@ final class LastWords {
     }
 
     private final List<String> lines;
-    private final Pattern failures;
+    private final Predicate<String> failures;
     private final List<Entry> entries = new ArrayList<>();
 
     /// @param failures finds the lines that report a failure, such as a panic
-    LastWords(List<String> lines, Pattern failures) {
+    LastWords(List<String> lines, Predicate<String> failures) {
         this.lines = lines;
         this.failures = failures;
         for (int start = 0; start < lines.size(); ) {
@@ -73,8 +74,7 @@ final class LastWords {
     }
 
     private boolean isFailure(Entry entry) {
-        return failures.matcher(lines.get(entry.line)).find()
-                || failures.matcher(entry.words).find();
+        return failures.test(lines.get(entry.line)) || failures.test(entry.words);
     }
 
     /// An earlier error may have nothing to do with the end, so the last failure or line is left out only if it is a farewell.
@@ -113,7 +113,7 @@ final class LastWords {
     }
 
     private boolean isError(int line) {
-        return ERROR.matcher(lines.get(line)).find() || failures.matcher(lines.get(line)).find();
+        return ERROR.matcher(lines.get(line)).find() || failures.test(lines.get(line));
     }
 
     private String words(int start, int end) {

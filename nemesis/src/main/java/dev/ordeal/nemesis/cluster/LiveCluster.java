@@ -69,6 +69,7 @@ public final class LiveCluster implements Cluster {
     private final Damage damage;
     private final FaultsInForce faults;
     private final NodeWatch watch;
+    private final CompletableFuture<String> flood = new CompletableFuture<>();
     private volatile Optional<String> setupFailure = Optional.empty();
 
     /// Called on the scheduler's thread.
@@ -86,7 +87,12 @@ public final class LiveCluster implements Cluster {
         // Each concern has its own random numbers.
         SplittableRandom random = new SplittableRandom(spec.seed());
         this.damage = new Damage(spec, host, random.split());
-        this.watch = new NodeWatch(spec, host, this::failed);
+        this.watch =
+                new NodeWatch(
+                        spec,
+                        host,
+                        this::failed,
+                        why -> scheduler.after(0, () -> flood.complete(why)));
         this.lives = new NodeLives(spec, host, watch, damage, disks);
         DiskFaults diskFaults = new DiskFaults(workers, host, disks, damage, watch, lives);
         this.faults =
@@ -330,6 +336,11 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public CompletableFuture<String> flood() {
+        return flood;
+    }
+
+    @Override
     public CompletableFuture<Void> lookAtNodes() {
         return workers.await(watch::settle);
     }
@@ -464,6 +475,8 @@ public final class LiveCluster implements Cluster {
             } finally {
                 closeSystem();
             }
+        } finally {
+            watch.trimLogs();
         }
     }
 

@@ -33,17 +33,21 @@ final class LogInvariants {
     }
 
     /// Takes a line, and returns what it is the first to break.
-    synchronized List<Assertions.Broken> read(NodeId node, String line) {
+    synchronized List<Assertions.Broken> read(NodeId node, String line, BoundedMatcher matcher) {
         List<Assertions.Broken> found = new ArrayList<>();
         for (LogInvariant invariant : invariants) {
             boolean ofAll = invariant.rule() == LogInvariant.Rule.ONE_VALUE;
-            LogInvariant.Match match = invariant.find(node, line).orElse(null);
+            LogInvariant.Match match =
+                    matcher.find(invariant.pattern(), line)
+                            .flatMap(groups -> invariant.match(node, groups))
+                            .orElse(null);
             if (match == null || (!ofAll && number(match.value()).isEmpty())) {
                 continue;
             }
             expectLine(invariant, true);
             List<String> key = List.of(invariant.name(), ofAll ? "" : node.name(), match.key());
-            Seen before = seenByKey.put(key, new Seen(node, match.value(), line));
+            String shown = NodeLog.shown(line);
+            Seen before = seenByKey.put(key, new Seen(node, match.value(), shown));
             if (before != null
                     && contradict(invariant.rule(), before.value, match.value())
                     && broken.add(invariant.name())) {
@@ -51,7 +55,7 @@ final class LogInvariants {
                         new Assertions.Broken(
                                 "invariant \"" + invariant.name() + "\"",
                                 "%s logged \"%s\", and %s \"%s\""
-                                        .formatted(before.node, before.line, node, line)));
+                                        .formatted(before.node, before.line, node, shown)));
             }
         }
         return found;

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.system.WallClocks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -101,6 +102,16 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// Brings `node.log` up to date, if the node does not write it itself. Unless `all` lines are needed, it may be seconds old.
     default void fetchLog(NodeId node, boolean all) {}
 
+    /// What a node has printed that is not in `node.log` yet, because its line break is missing.
+    default List<String> unfinishedLines(NodeId node) {
+        return List.of();
+    }
+
+    /// Runs a task outside of the simulation, if there is one, and waits for it.
+    default void runOutside(Runnable task) {
+        task.run();
+    }
+
     /// All nodes are ready for the first time, and no client has called one.
     default void afterFirstStart() {}
 
@@ -128,7 +139,7 @@ public interface NodeHost extends Shells, AutoCloseable {
 
     @Override
     default Shell shell(NodeId node) {
-        return clientShell();
+        return LocalShell.PLAIN;
     }
 
     @Override

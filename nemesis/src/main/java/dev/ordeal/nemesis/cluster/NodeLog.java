@@ -1,21 +1,11 @@
 package dev.ordeal.nemesis.cluster;
 
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
-
-import java.io.FileNotFoundException;
-import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Reads the growing log of a node line by line, and quotes it in messages. The file `node.log.times` beside it says when the log had which
-/// length, so that the lines near an event can be found, whatever times the program writes.
+/// Chooses the lines of a node's log that messages quote.
 final class NodeLog {
     private static final Pattern USAGE = Pattern.compile("(?i)usage\\b.*");
 
@@ -23,9 +13,6 @@ final class NodeLog {
     private static final Pattern INDENTED_ENTRY =
             Pattern.compile(
                     "\\s+\\[?(\\d{4}[-/]\\d\\d[-/]|\\d\\d:\\d\\d:\\d\\d|(TRACE|DEBUG|INFO|WARN|WARNING|ERR|ERROR|FATAL)\\b)");
-
-    /// Of a longer piece only the end is read.
-    private static final int MAX_BYTES = 8 << 20;
 
     private static final int LINES_BEFORE = 3;
 
@@ -37,60 +24,14 @@ final class NodeLog {
     /// So many lines are quoted.
     static final int LINES = 12;
 
-    private final Path log;
-    private final boolean isTimed;
-    private long read;
+    private static final int MAX_LENGTH = 500;
 
-    NodeLog(Path log) {
-        this(log, /* isTimed= */ false);
-    }
+    private NodeLog() {}
 
-    /// @param isTimed whether its writer notes the times, which are exact then
-    NodeLog(Path log, boolean isTimed) {
-        this.isTimed = isTimed;
-        this.log = log;
-    }
-
-    Path file() {
-        return log;
-    }
-
-    /// The new lines. The last one may still grow, so it is left for later, unless `all` are complete.
-    List<String> next(long nowNanos, boolean all) {
-        if (log.toFile().length() == read) {
-            return List.of(); // As mostly, and also while there is no file.
-        }
-        try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
-            long length = file.length();
-            if (length <= read) {
-                read = Math.min(read, length);
-                return List.of();
-            }
-            long from = Math.max(read, length - MAX_BYTES);
-            byte[] bytes = new byte[(int) (length - from)];
-            file.seek(from);
-            file.readFully(bytes);
-            int end = bytes.length;
-            while (!all && end > 0 && bytes[end - 1] != '\n') {
-                end--;
-            }
-            if (end == 0) {
-                return List.of();
-            }
-            read = from + end;
-            if (!isTimed) {
-                Files.writeString(times(log), nowNanos + " " + read + "\n", CREATE, APPEND);
-            }
-            return new String(bytes, 0, end, StandardCharsets.UTF_8).lines().toList();
-        } catch (FileNotFoundException e) {
-            return List.of();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Path times(Path log) {
-        return log.resolveSibling(log.getFileName() + ".times");
+    /// A line as it is quoted.
+    static String shown(String line) {
+        String spaced = line.replace("\t", "    ");
+        return spaced.length() <= MAX_LENGTH ? spaced : spaced.substring(0, MAX_LENGTH) + "…";
     }
 
     /// Whether a line belongs to the one before it, as a frame of a stack trace does.
@@ -115,9 +56,9 @@ final class NodeLog {
     }
 
     /// The line that says why a program ended: the last one that reports a failure, or else the last one of all.
-    static String reason(List<String> lines, Pattern failures) {
+    static String reason(List<String> lines, Predicate<String> failures) {
         for (int i = lines.size() - 1; i >= 0; i--) {
-            if (failures.matcher(lines.get(i)).find()) {
+            if (failures.test(lines.get(i))) {
                 return whole(lines, i);
             }
         }

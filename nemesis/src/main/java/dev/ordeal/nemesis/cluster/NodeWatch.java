@@ -1,15 +1,19 @@
 package dev.ordeal.nemesis.cluster;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.LogRules;
+import dev.ordeal.nemesis.system.Services;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,13 +21,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Watches the nodes of a cluster: whether they end although nobody was about to [end][Watched#ending()] them, and whether their logs
-/// report a failure. Any thread may call its methods.
+/// report a failure. What it cannot read or check is reported too. Any thread may call its methods.
 final class NodeWatch implements AutoCloseable {
-    /// Further failures in the log of a node are left out.
-    private static final int MAX_REPORTS = 20;
-
     /// A program that reports its failure ends within this time, or not at all. It may have much to write.
     private static final long TO_END_NANOS = 2_000_000_000L;
 
@@ -41,35 +43,47 @@ final class NodeWatch implements AutoCloseable {
     private static final String REMARK = "ordeal: ";
 
     private static final int MAX_REMARKS = 3;
-    private static final int MAX_LENGTH = 500;
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
     private final NodeHost host;
     private final ClusterSpec spec;
-    private final Pattern failures;
-    private final Pattern allowed;
+    private final List<Pattern> failures;
+    private final List<Pattern> allowed;
     private final Consumer<NodeFailed> listener;
     private final Assertions assertions;
     private final LogInvariants invariants;
     private final Map<NodeId, Watched> nodes = new ConcurrentHashMap<>();
-    private final Thread thread;
+    private final Consumer<String> onFlood;
+    private final AssertionFiles ofClients;
+    private volatile @Nullable Thread thread;
     private volatile boolean closed;
 
     /// @param listener is called on any thread
-    NodeWatch(ClusterSpec spec, NodeHost host, Consumer<NodeFailed> listener) {
+    /// @param onFlood gets a sentence on any thread, again and again, once a program has written more than is read
+    NodeWatch(
+            ClusterSpec spec,
+            NodeHost host,
+            Consumer<NodeFailed> listener,
+            Consumer<String> onFlood) {
         this.spec = spec;
         this.host = host;
         LogRules rules = spec.system().logRules().and(List.of(), spec.allowed());
-        this.failures = LogRules.anyOf(rules.failures());
-        this.allowed = LogRules.anyOf(rules.allowed());
+        this.failures = rules.failures().stream().map(LogRules::pattern).toList();
+        this.allowed = rules.allowed().stream().map(LogRules::pattern).toList();
         this.listener = listener;
         this.assertions = new Assertions(rules);
         this.invariants = new LogInvariants(Explorable.of(spec.system()).invariants(), assertions);
-        this.thread = Thread.ofVirtual().name("watch").unstarted(this::watch);
+        this.onFlood = onFlood;
+        this.ofClients =
+                new AssertionFiles(spec.directory(), assertions, reports(Services.CLIENTS));
+    }
+
+    private FailureReports reports(String source) {
+        return new FailureReports(source, allowed, host::runOutside, listener, onFlood);
     }
 
     void open() {
-        thread.start();
+        thread = Thread.ofVirtual().name("watch").start(this::watch);
     }
 
     private void watch() {
@@ -81,7 +95,8 @@ final class NodeWatch implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException e) {
-                // The engine or a command of the user failed once. What needs it will say so.
+                // The engine or a command of the user failed once. The next look catches up, and
+                // the last one must not fail.
                 org.slf4j.LoggerFactory.getLogger(NodeWatch.class).debug("nodes not watched", e);
             }
         }
@@ -89,15 +104,20 @@ final class NodeWatch implements AutoCloseable {
 
     private void lookAtAll(boolean wholeLog) {
         nodes.values().forEach(node -> node.look(wholeLog));
+        ofClients.readNew();
     }
 
     /// Returns when the listener knows all that happened up to now.
     void settle() throws InterruptedException {
-        lookAtAll(true);
-        while (nodes.values().stream().anyMatch(Watched::isUnclear)) {
+        nodes.values().forEach(Watched::lookAtRest);
+        ofClients.readAll();
+        long deadline = System.nanoTime() + TO_END_NANOS;
+        while (System.nanoTime() < deadline
+                && nodes.values().stream().anyMatch(Watched::isUnclear)) {
             Thread.sleep(10);
             lookAtAll(false);
         }
+        nodes.values().forEach(Watched::report);
         Path folder = spec.directory();
         ClusterException.attempt("write to " + folder, () -> assertions.write(folder));
     }
@@ -113,20 +133,31 @@ final class NodeWatch implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        thread.interrupt();
+        Thread watching = thread;
+        if (watching != null) {
+            watching.interrupt();
+        }
+    }
+
+    /// Call it when the nodes have ended.
+    void trimLogs() {
+        nodes.values().forEach(Watched::trimLog);
     }
 
     /// One node, and what becomes of it.
     final class Watched {
         private final NodeId node;
-        private final NodeLog log;
-        private NodeLog asserted;
+        private final GrowingFile log;
+        private final FailureReports reports;
+        private final AssertionFiles asserted;
         private final List<String> life = new ArrayList<>();
         private final List<String> remarks = new ArrayList<>();
-        private final Set<String> reported = new HashSet<>();
 
         /// A failure in the log, which is the reason for an end if one follows soon.
         private String pending = "";
+
+        /// The excuses that held when it was read.
+        private String pendingExcuse = "";
 
         private long pendingNanos;
         private boolean running;
@@ -143,8 +174,11 @@ final class NodeWatch implements AutoCloseable {
 
         Watched(NodeId node) {
             this.node = node;
-            this.log = new NodeLog(spec.nodeDirectory(node).resolve("node.log"), host.timesLogs());
-            this.asserted = new NodeLog(spec.nodeDirectory(node).resolve(Assertions.FILE));
+            this.log =
+                    new GrowingFile(
+                            spec.nodeDirectory(node).resolve("node.log"), System.nanoTime());
+            this.reports = reports(node.name());
+            this.asserted = new AssertionFiles(spec.nodeDirectory(node), assertions, reports);
         }
 
         /// From now on, a fault may end this node, or make it write failures to its log.
@@ -161,13 +195,13 @@ final class NodeWatch implements AutoCloseable {
         /// The node is about to be started.
         synchronized void starting() {
             look(true);
+            // A kill may have cut the last line short, so invariants cannot trust it.
+            log.finishLine(this::noteFailure);
+            report();
             life.clear();
             remarks.clear();
             excuses.remove(NOT_BEGUN);
-            // The program begins the file anew.
-            Path file = asserted.file();
-            ClusterException.attempt("delete " + file, () -> Files.deleteIfExists(file));
-            asserted = new NodeLog(file);
+            asserted.readAndDelete();
         }
 
         /// From now on the node must run.
@@ -186,11 +220,11 @@ final class NodeWatch implements AutoCloseable {
         /// How a node ended that did not start, and the line of its log that says why.
         synchronized String lastWords() {
             look(true);
-            String reason = new LastWords(life, failures).reason(recent);
+            String reason = new LastWords(life, this::isFailure).reason(recent);
             String words =
                     reason.isEmpty()
                             ? "it wrote nothing to its log"
-                            : withRemarks(reason) + " (" + log.file() + ")";
+                            : withRemarks(reason) + " (" + log.path + ")";
             return host.exit(node) + ", " + words;
         }
 
@@ -210,6 +244,14 @@ final class NodeWatch implements AutoCloseable {
             return !pending.isEmpty();
         }
 
+        /// Also looks at what still lacks its line break.
+        synchronized void lookAtRest() {
+            look(true);
+            noteFailure(log.unfinishedLine());
+            host.unfinishedLines(node).forEach(this::noteFailure);
+            asserted.readAll();
+        }
+
         /// @param wholeLog whether every line up to now is needed
         synchronized void look(boolean wholeLog) {
             // A dead process writes no more, so its log is read after the question.
@@ -221,7 +263,7 @@ final class NodeWatch implements AutoCloseable {
             }
             host.fetchLog(node, dead || back || wholeLog);
             read(dead);
-            readAssertions();
+            asserted.readNew();
             if (back && !ended) {
                 tell(CAME_BACK, pending);
                 pending = "";
@@ -230,9 +272,12 @@ final class NodeWatch implements AutoCloseable {
             if (!dead) {
                 return;
             }
-            ended = true;
-            pending = "";
             String exit = host.exit(node);
+            ended = true;
+            if (exit.isEmpty() || !pendingExcuse.equals(currentExcuse())) {
+                report(); // What explains the end does not explain this earlier failure.
+            }
+            pending = "";
             if (life.isEmpty() && SIGNALLED.contains(exit)) {
                 excuse(NOT_BEGUN);
             }
@@ -243,68 +288,100 @@ final class NodeWatch implements AutoCloseable {
 
         /// An earlier error that is allowed does not excuse a failure after it.
         private void tellEnd(String exit) {
-            String last = NodeLog.reason(life, failures);
-            String reason = new LastWords(life, failures).reason(recent);
-            boolean hasFailed = failures.matcher(last).find();
+            String last = NodeLog.reason(life, this::isFailure);
+            String reason = new LastWords(life, this::isFailure).reason(recent);
+            boolean hasFailed = isFailure(last);
             tell(exit, reason, isAllowed(exit, last) || (!hasFailed && isAllowed(exit, reason)));
         }
 
         /// @param all whether nothing will be added to the log
         private void read(boolean all) {
-            if (life.size() > MAX_LINES) {
-                life.subList(0, life.size() - NodeLog.LINES).clear();
-            }
             long now = System.nanoTime();
-            for (String line : log.next(now, all)) {
-                recent = now - lastLineNanos > TO_END_NANOS ? 1 : recent + 1;
-                lastLineNanos = now;
-                String spaced = line.replace("\t", "    ");
-                boolean fits = spaced.length() <= MAX_LENGTH;
-                String shown = fits ? spaced : spaced.substring(0, MAX_LENGTH) + "…";
-                life.add(shown);
-                if (shown.startsWith(REMARK)) {
-                    remarks.add(shown.substring(REMARK.length()));
+            long before = log.consumed();
+            try {
+                log.read(now, line -> readLine(line, now), this::reportRewrite);
+                if (all && !log.isFlooded()) {
+                    log.finishLine(line -> readLine(line, now));
                 }
-                assertions.logged(line);
-                invariants.read(node, line).forEach(this::tellBroken);
-                boolean fails = failures.matcher(line).find() && !allowed.matcher(line).find();
-                if (fails && pending.isEmpty()) {
-                    pending = shown;
-                    pendingNanos = System.nanoTime();
+                if (log.consumed() != before && !host.timesLogs()) {
+                    // Reports find the lines near an event by this, whatever times the program
+                    // writes.
+                    Path times = log.path.resolveSibling("node.log.times");
+                    Files.writeString(times, now + " " + log.consumed() + "\n", CREATE, APPEND);
                 }
+            } catch (IOException e) {
+                reports.unreadable(log, e);
+            } catch (RuntimeException e) {
+                // No caller may take this for a passing failure of the host: lines were lost.
+                throw new AssertionError("checking the log of " + node + " failed", e);
+            }
+            if (log.isFlooded()) {
+                report();
+                reports.flooded(log);
+                trimLog();
             }
         }
 
-        /// No fault excuses an assertion that must always hold.
-        private void readAssertions() {
-            for (String line : asserted.next(System.nanoTime(), false)) {
-                Assertions.Broken broken = assertions.read(line);
-                if (broken != null) {
-                    tellBroken(broken);
-                }
+        synchronized void trimLog() {
+            try {
+                log.trim();
+            } catch (IOException e) {
+                reports.unreadable(log, e);
             }
         }
 
-        private void tellBroken(Assertions.Broken broken) {
-            if (reported.size() < MAX_REPORTS && reported.add(broken.sentence())) {
-                boolean permitted = allowed.matcher(broken.sentence()).find();
-                long now = System.nanoTime();
-                listener.accept(
-                        NodeFailed.asserting(
-                                now,
-                                node.name(),
-                                broken.sentence(),
-                                broken.details(),
-                                permitted ? "allowed" : ""));
+        /// A start script that truncates the log removes only earlier lives, which were read.
+        private void reportRewrite() {
+            if (!life.isEmpty()) {
+                reports.unchecked(
+                        "its log was truncated, so lines may be lost: write to /dev/stdout and /dev/stderr with >> instead of >");
             }
+        }
+
+        private void readLine(String line, long now) {
+            if (life.size() == 2 * MAX_LINES) {
+                report();
+                life.subList(0, MAX_LINES).clear();
+                remarks.subList(0, Math.max(0, remarks.size() - MAX_REMARKS)).clear();
+            }
+            recent = now - lastLineNanos > TO_END_NANOS ? 1 : recent + 1;
+            lastLineNanos = now;
+            String shown = NodeLog.shown(line);
+            life.add(shown);
+            if (shown.startsWith(REMARK)) {
+                remarks.add(shown.substring(REMARK.length()));
+            }
+            assertions.logged(line, reports.matcher);
+            invariants.read(node, line, reports.matcher).forEach(reports::broken);
+            noteFailure(line);
+        }
+
+        private boolean isFailure(String line) {
+            return reports.matcher.findsAny(failures, line, /* inDoubt= */ false);
+        }
+
+        private void noteFailure(String line) {
+            if (!isFailure(line) || reports.isAllowed(line)) {
+                return;
+            }
+            if (pending.isEmpty() || !pendingExcuse.equals(currentExcuse())) {
+                report();
+                pending = NodeLog.shown(line);
+                pendingExcuse = currentExcuse();
+                pendingNanos = System.nanoTime();
+            }
+        }
+
+        private String currentExcuse() {
+            return String.join(", ", excuses);
         }
 
         /// Reports a failure that was not followed by an end.
-        private void report() {
-            if (!pending.isEmpty()
-                    && reported.size() < MAX_REPORTS
-                    && reported.add(NUMBER.matcher(pending).replaceAll("N"))) {
-                tell("", pending);
+        private synchronized void report() {
+            if (!pending.isEmpty()) {
+                reports.once(
+                        NUMBER.matcher(pending).replaceAll("N"),
+                        failure("", pending, pendingExcuse));
             }
             pending = "";
         }
@@ -314,16 +391,17 @@ final class NodeWatch implements AutoCloseable {
         }
 
         private boolean isAllowed(String exit, String reason) {
-            return allowed.matcher(exit).find()
-                    || (!reason.isEmpty() && allowed.matcher(reason).find());
+            return reports.isAllowed(exit) || (!reason.isEmpty() && reports.isAllowed(reason));
         }
 
         private void tell(String exit, String reason, boolean permitted) {
-            String excuse = permitted ? "allowed" : String.join(", ", excuses);
+            listener.accept(failure(exit, reason, permitted ? "allowed" : currentExcuse()));
+        }
+
+        private NodeFailed failure(String exit, String reason, String excuse) {
             List<String> lines = NodeLog.around(life, reason);
-            long now = System.nanoTime();
-            listener.accept(
-                    new NodeFailed(now, node.name(), exit, withRemarks(reason), lines, excuse));
+            return new NodeFailed(
+                    System.nanoTime(), node.name(), exit, withRemarks(reason), lines, excuse);
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,6 +106,11 @@ public abstract class PublishedHost<T> implements NodeHost {
                                 return Files.writeString(file, text);
                             });
                 });
+    }
+
+    @Override
+    public Shell clientShell() {
+        return new AssertingShell(LocalShell.PLAIN, spec.directory());
     }
 
     @Override

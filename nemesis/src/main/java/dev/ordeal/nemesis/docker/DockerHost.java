@@ -25,6 +25,7 @@ import com.github.dockerjava.api.model.Volume;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.AssertingShell;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Drive;
@@ -359,18 +360,21 @@ final class DockerHost extends PublishedHost<String> {
     @Override
     public synchronized Shell clientShell() {
         Site here = site();
+        Path nodes = spec.directory().toAbsolutePath();
         if (clientContainer == null) {
+            Bind forAssertions = new Bind(nodes.toString(), new Volume(nodes.toString()));
             var create =
                     here.docker
                             .createContainerCmd(here.image)
                             .withLabels(belongings.labels())
-                            .withHostConfig(hostConfig(List.of()).withNetworkMode(here.peers))
+                            .withHostConfig(
+                                    hostConfig(List.of(forAssertions)).withNetworkMode(here.peers))
                             .withEntrypoint("sleep")
                             .withCmd("infinity");
             clientContainer = seenThrough(create::exec).getId();
             seenThrough(here.docker.startContainerCmd(clientContainer)::exec);
         }
-        return new DockerShell(here.docker, clientContainer);
+        return new AssertingShell(new DockerShell(here.docker, clientContainer), nodes);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.jvm;
 
+import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.virtual.agent.VirtualNode;
 import java.io.File;
 import java.io.IOException;
@@ -26,6 +27,12 @@ final class JavaProgramWithStreams extends SimulatedProcess {
         File errors = builder.redirectError().file();
         own = errors == null ? Path.of(process.name) : errors.toPath().resolveSibling(process.name);
         process.keepsFilesIn(own, folder.toPath());
+        String asserted = environment.get(Assertions.DIRECTORY_VARIABLE);
+        if (asserted != null) {
+            for (String file : Assertions.FILES) {
+                process.shareFile(Path.of(asserted, file));
+            }
+        }
         process.surroundings.output(out::add, errors(builder));
         process.surroundings.input(in);
         JavaProgram.run(process, command, environment);

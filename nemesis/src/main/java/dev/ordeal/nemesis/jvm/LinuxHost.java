@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.DiskKind;
@@ -56,10 +57,12 @@ final class LinuxHost extends VirtualHost {
 
     @Override
     public Shell clientShell() {
-        Machine machine =
-                linuxMachine(new NodeId(Services.CLIENTS), beside(Services.CLIENTS + ".own"));
-        return new SimulatedShell(
-                machine, program -> Variables.of(spec.system(), System.getenv(), program));
+        NodeId clients = new NodeId(Services.CLIENTS);
+        Machine machine = linuxMachine(clients, beside(Services.CLIENTS + ".own"));
+        Shell shell =
+                new SimulatedShell(
+                        machine, program -> Variables.of(spec.system(), System.getenv(), program));
+        return (job, limit) -> shell.run(Assertions.asking(job, view(clients)), limit);
     }
 
     /// Not in the folder of the nodes, where everything belongs to the record.
@@ -74,8 +77,10 @@ final class LinuxHost extends VirtualHost {
     Machine linuxMachine(NodeId node, Path directory) {
         List<String> properties = List.of("-D" + JavaProgram.SIMULATED + "=true");
         Equipment forJvms = Machine.outside(() -> new JvmEquipment(spec.seed(), properties));
+        Path asserted = published.containsKey(node) ? directory : spec.directory();
+        Equipment equipment = new AssertionSinks(forJvms, view(node), asserted);
         Machine machine =
-                new Machine(node.name(), directory, view(node), beside(node.name()), forJvms);
+                new Machine(node.name(), directory, view(node), beside(node.name()), equipment);
         Volumes image = images.volumesOf(node.name());
         if (image != null) {
             machine.runs(image);

@@ -30,6 +30,11 @@ final class LinuxNode extends Program {
     }
 
     @Override
+    List<String> unfinishedLines() {
+        return programs.getFirst().unfinishedLines();
+    }
+
+    @Override
     void kill() {
         for (LinuxProgram each : programs) {
             if (!each.isDead()) {

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.jvm;
 
+import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.virtual.kernel.LinuxProgram;
 import dev.ordeal.virtual.world.Equipment;
 import java.io.File;
@@ -37,16 +38,19 @@ final class LinuxProgramWithStreams extends SimulatedProcess {
         LinuxProgram.Printed printed =
                 new LinuxProgram.Printed(line -> inParent(() -> out.add(line)), errors(builder));
         Path folder = Path.of("programs", name).toAbsolutePath();
+        Path view = Path.of("/tmp", name);
+        Map<String, String> environment = environment(builder.environment());
+        Equipment equipment = Equipment.NONE;
+        String asserted = environment.get(Assertions.DIRECTORY_VARIABLE);
+        if (asserted != null) {
+            equipment = new AssertionSinks(equipment, view, Path.of(asserted));
+            environment.putAll(Assertions.variables(view));
+        }
         program =
-                new Machine(
-                                name,
-                                folder.resolve("own"),
-                                Path.of("/tmp", name),
-                                folder.resolve("machine"),
-                                Equipment.NONE)
+                new Machine(name, folder.resolve("own"), view, folder.resolve("machine"), equipment)
                         .start(
                                 builder.command(),
-                                environment(builder.environment()),
+                                environment,
                                 here.toPath().toAbsolutePath().normalize(),
                                 printed);
     }

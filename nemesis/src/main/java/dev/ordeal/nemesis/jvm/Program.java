@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.GrowingFile;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.virtual.world.Node;
 import dev.ordeal.virtual.world.World;
@@ -19,6 +20,9 @@ abstract class Program {
 
     /// What it printed since the log was last written. Only one thread of a simulation runs at a time.
     private final List<Line> printed = new ArrayList<>();
+
+    /// The size of these lines, as [GrowingFile] counts it.
+    private long printedBytes;
 
     private final World world = VirtualHost.simulation().world;
 
@@ -37,8 +41,16 @@ abstract class Program {
     /// What a loss of power undoes on the disk of its machine, in words; empty if it is nothing.
     abstract String loseUnsynced();
 
+    /// Drops lines only behind a burst that the reader of the log reports as a flood.
     void prints(String line) {
-        printed.add(new Line(world.nanos(), line + "\n"));
+        if (printedBytes <= GrowingFile.BURST_BYTES) {
+            printed.add(new Line(world.nanos(), line + "\n"));
+            printedBytes += line.length() + 1 + GrowingFile.LINE_OVERHEAD;
+        }
+    }
+
+    List<String> unfinishedLines() {
+        return List.of();
     }
 
     boolean isOver() {
@@ -86,6 +98,7 @@ abstract class Program {
             times.append(line.nanos).append(' ').append(length).append('\n');
         }
         printed.clear();
+        printedBytes = 0;
         append(log, text.toString());
         append(log.resolveSibling(log.getFileName() + ".times"), times.toString());
     }

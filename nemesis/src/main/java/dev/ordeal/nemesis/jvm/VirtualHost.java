@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
 /// Nodes on the simulated machines of the simulation that this code runs in.
@@ -91,7 +92,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
         Launch launch = launch(node);
         started.put(node, start(node, launch, directory(node).resolve("node.log")));
         // A loss of power takes data, and not what the judge is to read.
-        spares(node, Assertions.FILE);
+        Assertions.FILES.forEach(file -> spares(node, file));
         if (spec.system() instanceof NodeEvidence) {
             EVIDENCE.forEach(file -> spares(node, file));
         }
@@ -235,6 +236,17 @@ abstract class VirtualHost extends PublishedHost<Program> {
         if (program != null) {
             program.writeLog();
         }
+    }
+
+    @Override
+    public synchronized List<String> unfinishedLines(NodeId node) {
+        Program program = started.get(node);
+        return program == null ? List.of() : program.unfinishedLines();
+    }
+
+    @Override
+    public void runOutside(Runnable task) {
+        boolean unused = Machine.outside(Executors.callable(task, true));
     }
 
     /// The simulation does to every connection what it was told, so this asks what that was, and takes as long.

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.mapping;
 
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.AssertingShell;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
@@ -117,7 +118,8 @@ final class NetnsHost extends LocalHost {
 
     @Override
     public Shell clientShell() {
-        return new LocalShell(job -> network().atHub(job.directory(), job.command()));
+        Shell atHub = new LocalShell(job -> network().atHub(job.directory(), job.command()));
+        return new AssertingShell(atHub, spec.directory());
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,9 +41,11 @@ public record LogInvariant(String name, Rule rule, Pattern pattern) {
 
     public Optional<Match> find(NodeId node, String line) {
         Matcher found = pattern.matcher(line);
-        if (!found.find()) {
-            return Optional.empty();
-        }
+        return found.find() ? match(node, found) : Optional.empty();
+    }
+
+    /// The key and the value in a match of the pattern; empty if their groups took no part in it.
+    public Optional<Match> match(NodeId node, MatchResult found) {
         Set<String> names = pattern.namedGroups().keySet();
         if (names.contains("key") || names.contains("value")) {
             String key = names.contains("key") ? found.group("key") : "";

@@ -67,7 +67,8 @@ public record LogRules(List<String> failures, List<String> allowed, List<String>
         return Pattern.compile(rules.isEmpty() ? "(?!)" : any);
     }
 
-    private static Pattern pattern(String rule) {
+    /// The pattern for lines with this text.
+    public static Pattern pattern(String rule) {
         if (rule.isBlank()) {
             throw new IllegalArgumentException(
                     "a text for lines of a log is empty, so that every line has it");

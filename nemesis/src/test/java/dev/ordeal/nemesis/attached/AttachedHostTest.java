@@ -287,4 +287,11 @@ final class AttachedHostTest {
         assertThat(system.states.values()).containsOnly(Attached.State.RUNNING);
         assertThat(system.ended).isTrue();
     }
+
+    @Test
+    void noLineIsLostWhenALogIsRotated() {
+        assertThat(AttachedHost.newPart("a\nb\n", "a\nb\na\n")).isEqualTo("a\n");
+        assertThat(AttachedHost.newPart("a\nb\n", "b\nc\n")).isEqualTo("c\n");
+        assertThat(AttachedHost.newPart("a\nb\n", "d\n")).isEqualTo("d\n");
+    }
 }

@@ -13,7 +13,8 @@ final class LastWordsTest {
 
     private static String reason(String log, int recent) {
         List<String> lines = log.lines().toList();
-        return new LastWords(lines, LogRules.anyOf(LogRules.USUAL.failures())).reason(recent);
+        return new LastWords(lines, LogRules.anyOf(LogRules.USUAL.failures()).asPredicate())
+                .reason(recent);
     }
 
     @Test

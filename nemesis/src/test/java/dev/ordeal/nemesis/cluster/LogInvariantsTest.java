@@ -4,6 +4,7 @@ import static dev.ordeal.nemesis.system.LogInvariant.Rule.NEVER_FALLS;
 import static dev.ordeal.nemesis.system.LogInvariant.Rule.ONE_VALUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.LogInvariant;
@@ -20,10 +21,14 @@ final class LogInvariantsTest {
                 new LogInvariants(
                         List.of(new LogInvariant("mine", rule, Pattern.compile(pattern))),
                         new Assertions(LogRules.USUAL));
+        BoundedMatcher matcher = new BoundedMatcher(Runnable::run, why -> fail(why));
         return IntStream.range(0, lines.length)
                 .filter(i ->
                         !invariants
-                                .read(new NodeId(lines[i].substring(0, 2)), lines[i].substring(3))
+                                .read(
+                                        new NodeId(lines[i].substring(0, 2)),
+                                        lines[i].substring(3),
+                                        matcher)
                                 .isEmpty())
                 .boxed()
                 .toList();

@@ -16,6 +16,7 @@ import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -192,6 +194,52 @@ class NodeFailureTest {
         }
         assertThat(Files.readString(folder.resolve("expected.json")))
                 .contains("early\\\" (raft.go:12, step)\":true", "late");
+    }
+
+    @Test
+    void allowedAssertionsDoNotCrowdOutABrokenOne() throws IOException {
+        StringBuilder lines = new StringBuilder();
+        for (int i = 0; i < 30; i++) {
+            lines.append(assertion("always", "known " + i, true, true, false));
+        }
+        lines.append(assertion("always", "sum", true, true, false).replace(":7", ":NaN").strip());
+        try (LiveCluster cluster = started(List.of("known"))) {
+            tell(N1, "assert", "{\"antithesis_assert\": oops}\n" + lines);
+            await(cluster, () -> failures.stream().anyMatch(it -> it.excuse().isEmpty()));
+        }
+        assertThat(failures.getFirst().isUnchecked()).isTrue();
+        assertThat(failures.getLast().sentence()).contains("always \"sum\"", "NaN");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$ANTITHESIS_SDK_LOCAL_OUTPUT", "$ANTITHESIS_OUTPUT_DIR/sdk.jsonl"})
+    void assertionsOfCommandsAreRead(String file) throws IOException {
+        String line = assertion("always", "sum", true, true, false);
+        List<String> command = List.of("sh", "-c", "printf %s \"$0\" > " + file, line);
+        try (LiveCluster cluster = started(List.of())) {
+            cluster.host()
+                    .clientShell()
+                    .run(new Shell.Job(command, Map.of(), folder), Duration.ofMinutes(1));
+            loop.runUntil(cluster.lookAtNodes());
+        }
+        assertThat(failures)
+                .extracting(NodeFailed::sentence)
+                .singleElement()
+                .asString()
+                .startsWith("clients: broken assertion: always \"sum\"");
+    }
+
+    @Test
+    void aFloodIsReportedAfterThePanicBeforeIt() throws IOException {
+        try (LiveCluster cluster = started(List.of())) {
+            tell(N1, "say", "panic: lost a page\n" + "\n".repeat(4 << 20));
+            assertThat(loop.runUntil(cluster.flood())).startsWith("n1 wrote too much to node.log");
+        }
+        assertThat(failures)
+                .extracting(NodeFailed::sentence)
+                .containsExactly(
+                        "n1 wrote to its log: panic: lost a page",
+                        "n1: the end of node.log was not read");
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.process.ChildProcesses;
 import java.io.BufferedReader;
@@ -206,6 +207,7 @@ final class ClientProgram implements AutoCloseable {
                 builder.environment().clear();
                 builder.environment().putAll(variables);
             }
+            builder.environment().putAll(Assertions.variables(log.resolveSibling("")));
             running = new Running(children.start(builder.redirectError(appendTo(log.toFile()))));
             return running;
         } catch (IOException e) {

@@ -51,6 +51,9 @@ final class FileView {
 
     private final Set<Path> written = new TreeSet<>();
 
+    /// Files outside of the own folder that are changed in place.
+    final Set<Path> shared = new HashSet<>();
+
     /// Whether a link in the machine's own folder leads to a copy.
     private boolean linked;
 
@@ -75,7 +78,7 @@ final class FileView {
     /// The processes believe to have a working folder of their own.
     private Path absolute(Path path) {
         Path inJvm = JVM.resolve(path).normalize();
-        if (inJvm.startsWith(own) || !inJvm.startsWith(JVM)) {
+        if (isOwn(inJvm) || !inJvm.startsWith(JVM)) {
             return inJvm;
         }
         Path name = JVM.relativize(inJvm);
@@ -86,7 +89,7 @@ final class FileView {
     }
 
     private boolean isOwn(Path seen) {
-        return seen.startsWith(own);
+        return seen.startsWith(own) || shared.contains(seen);
     }
 
     private Path copy(Path seen) {

@@ -86,6 +86,9 @@ public final class Surroundings {
 
     /// The standard output of whichever process prints. Its lines go to the simulation. Classes of the JDK keep the stream for the next run.
     static final class Output extends OutputStream {
+        /// A longer line is split, so that output without line breaks cannot fill the memory.
+        private static final int MAX_LINE_BYTES = 32 << 20;
+
         private final PrintStream outside;
         private final boolean error;
 
@@ -110,13 +113,14 @@ public final class Surroundings {
             Surroundings own = simulation.node().surroundings;
             ByteArrayOutputStream line = error ? own.unfinishedErr : own.unfinishedOut;
             for (int at = from; at < from + count; at++) {
-                if (bytes[at] == '\n') {
+                if (bytes[at] != '\n') {
+                    line.write(bytes[at]);
+                }
+                if (bytes[at] == '\n' || line.size() == MAX_LINE_BYTES) {
                     String text = line.toString(StandardCharsets.UTF_8);
                     line.reset();
                     (error ? own.err : own.out).accept(text);
                     simulation.prints(text);
-                } else {
-                    line.write(bytes[at]);
                 }
             }
         }

@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.net.MalformedURLException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
@@ -84,6 +85,11 @@ public final class VirtualNode extends Node implements Executor {
         if (neighbours.view == null) {
             neighbours.view = new FileView(folder, workingFolder);
         }
+    }
+
+    /// Lets its machine change this file instead of a copy. Call it after [#keepsFilesIn].
+    public void shareFile(Path file) {
+        Objects.requireNonNull(neighbours.view).shared.add(file.toAbsolutePath().normalize());
     }
 
     /// The user's files of which its machine has changed a copy.

@@ -2,7 +2,9 @@ package dev.ordeal.virtual.world;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// What a machine has for real programs beside Linux. The door for system calls offers it, and does not know what it is for.
 public interface Equipment {
@@ -50,4 +52,9 @@ public interface Equipment {
 
     /// Devices by path. A program writes a question with one call, and reads the answer with the next.
     Map<String, UnaryOperator<byte[]>> devices();
+
+    /// A program opens a path for writing. Returns what receives the bytes of this open file instead of the disk; null for ordinary files.
+    default @Nullable Consumer<byte[]> sink(String path) {
+        return null;
+    }
 }

@@ -228,6 +228,13 @@ final class MachineIT {
                 .containsExactly(seconds, seconds);
     }
 
+    @Test
+    void outputThroughAnotherProcessOrALinkIsInTheLog() throws IOException, InterruptedException {
+        String script =
+                "(echo child >> /proc/$$/fd/1) > /dev/null; ln -s /dev/stdout log; echo link > log";
+        assertThat(run(script, 1)).containsExactly("child", "link");
+    }
+
     /// Real file systems use the inodes of deleted files again, if no other process is faster.
     @Test
     void eachNewFileHasANewInode() throws IOException, InterruptedException {

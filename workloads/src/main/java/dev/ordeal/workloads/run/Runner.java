@@ -142,6 +142,7 @@ public final class Runner {
         var unused = cluster.breach().thenAccept(later);
         cluster.onPlannedDelivery(recorder::planned);
         cluster.onNodeFailure(this::nodeFailed);
+        unused = cluster.flood().thenApply(why -> cutBecauseOf(new ClusterException(why)));
         strikes.armForStart();
         return orCut(
                 cluster.start()

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The standard output or error of a program, line by line.
 public final class Console extends FileDescription {
+    /// A longer line is split, so that output without line breaks cannot fill the memory.
+    private static final int MAX_LINE_BYTES = 32 << 20;
+
     private final Consumer<String> lines;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
@@ -44,6 +47,9 @@ public final class Console extends FileDescription {
                 flush();
             } else {
                 line.write(each);
+                if (line.size() == MAX_LINE_BYTES) {
+                    flush();
+                }
             }
         }
         return Result.of(bytes.length);
@@ -57,6 +63,11 @@ public final class Console extends FileDescription {
     private void flush() {
         lines.accept(line.toString(StandardCharsets.UTF_8));
         line.reset();
+    }
+
+    /// What was printed since the last line break.
+    public String unfinishedLine() {
+        return line.toString(StandardCharsets.UTF_8);
     }
 
     /// What a program printed last may lack the end of its line.

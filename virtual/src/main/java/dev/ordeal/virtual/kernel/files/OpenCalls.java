@@ -13,15 +13,19 @@ import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.OpenHow;
 import dev.ordeal.virtual.kernel.fd.Device;
 import dev.ordeal.virtual.kernel.fd.FileDescription;
+import dev.ordeal.virtual.kernel.fd.Sink;
 import dev.ordeal.virtual.kernel.fd.Urandom;
 import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.Program;
 import dev.ordeal.virtual.kernel.process.UsedFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Opening files. Some paths mean what is simulated; the kernel opens the others, after [NameCalls] has told the disk.
 public final class OpenCalls {
@@ -66,13 +70,20 @@ public final class OpenCalls {
         if (provided != null) {
             return openInMemory(thread, provided, cloexec);
         }
-        int again = fd(name);
-        if (again < 0 && (flags & O_ACCMODE) != O_RDONLY && program.paths.image != null) {
-            // Images link their log files to /dev/stdout.
-            String link = Paths.found(thread.process, path, false);
-            again = fd(Linux.readlink("/proc/" + thread.process.hostPid + "/root" + link));
+        boolean writes = (flags & O_ACCMODE) != O_RDONLY;
+        Consumer<byte[]> sink = writes ? program.equipment.sink(path) : null;
+        if (sink != null) {
+            return program.open(thread, new Sink(sink), cloexec);
         }
-        FileDescription open = again < 0 ? null : thread.process.fds.get(again);
+        FileDescription open = reopened(thread.process, path);
+        if (open == null && writes) {
+            // Log files are often links to /dev/stdout.
+            String link = Paths.found(thread.process, path, false);
+            open =
+                    reopened(
+                            thread.process,
+                            Linux.readlink("/proc/" + thread.process.hostPid + "/root" + link));
+        }
         if (open != null) {
             open.share();
             return program.open(thread, open, cloexec);
@@ -97,6 +108,13 @@ public final class OpenCalls {
         } finally {
             Linux.close(file);
         }
+    }
+
+    /// The simulated file behind a path such as `/dev/stdout` or `/proc/7/fd/1`; null for other paths.
+    private static @Nullable FileDescription reopened(LinuxProcess process, String path) {
+        FileDescription named = ProcFd.at(process, path);
+        int own = fd(path);
+        return named != null || own < 0 ? named : process.fds.get(own);
     }
 
     /// The descriptor that a name stands for; negative if it is none. Programs for containers take themselves for process 1.

@@ -18,6 +18,7 @@ import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
 import dev.ordeal.virtual.kernel.fd.OpenFile;
+import dev.ordeal.virtual.kernel.fd.Sink;
 import dev.ordeal.virtual.kernel.host.HostFiles;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
@@ -53,6 +54,9 @@ public final class SizeCalls {
     }
 
     public Result ftruncate(LinuxThread thread, int fd, long length) {
+        if (thread.process.fds.get(fd) instanceof Sink) {
+            return Result.OK;
+        }
         return resize(access.file(thread.process, fd), length);
     }
 

@@ -13,6 +13,7 @@ import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.fd.Console;
 import dev.ordeal.virtual.kernel.fd.FileDescription;
 import dev.ordeal.virtual.kernel.fd.OpenFile;
+import dev.ordeal.virtual.kernel.fd.Sink;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
 import dev.ordeal.virtual.kernel.host.SharedMemory;
@@ -35,7 +36,8 @@ public final class SyncCalls {
     public Result fsync(LinuxThread thread, int fd) {
         // A log is often a file, so the standard streams can be synced.
         FileDescription description = thread.process.fds.get(fd);
-        if (description != null && !(description instanceof Console)) {
+        if (description != null
+                && !(description instanceof Console || description instanceof Sink)) {
             return EINVAL;
         }
         if (!thread.hasWaited() && !isOpen(thread.process, fd)) {

@@ -284,6 +284,11 @@ public abstract class Program extends Node {
         }
     }
 
+    /// What its standard output and error have got since their last line breaks.
+    public List<String> unfinishedLines() {
+        return List.of(output.unfinishedLine(), errors.unfinishedLine());
+    }
+
     /// Writes to the standard input of the program.
     public void write(byte[] bytes) {
         input.add(bytes);
