@@ -116,6 +116,8 @@ final class Chaos implements AutoCloseable {
             loop.runUntil(cluster.lookAtNodes());
         } catch (RuntimeException e) {
             failure = e;
+        } catch (Error e) {
+            failure = new IllegalStateException("the thread that injects faults failed: " + e, e);
         } finally {
             begun.countDown();
             calm.countDown();

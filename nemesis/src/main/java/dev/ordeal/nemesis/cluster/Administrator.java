@@ -200,7 +200,7 @@ public final class Administrator {
 
     private void ask() {
         asking = true;
-        var unused = cluster.leaders().thenAccept(this::act);
+        RunThreads.supervise(time, cluster.leaders().thenAccept(this::act));
     }
 
     /// It never stops, because the apparent leader may be deposed, and a later leader may still carry out an unanswered change.
@@ -340,7 +340,8 @@ public final class Administrator {
             Predicate<List<NodeStatus>> holds,
             long untilNanos,
             CompletableFuture<@Nullable Void> reached) {
-        var unused =
+        RunThreads.supervise(
+                time,
                 cluster.leaders()
                         .thenAccept(leaders -> {
                             if (holds.test(leaders) || time.nanos() >= untilNanos) {
@@ -348,6 +349,6 @@ public final class Administrator {
                             } else {
                                 time.after(PACE_NANOS / 4, () -> poll(holds, untilNanos, reached));
                             }
-                        });
+                        }));
     }
 }

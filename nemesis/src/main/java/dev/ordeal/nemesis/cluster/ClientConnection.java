@@ -50,7 +50,7 @@ final class ClientConnection implements Connection {
         this.repeats = repeats;
         this.thread =
                 Executors.newSingleThreadExecutor(
-                        Thread.ofVirtual().name("client-" + process).factory());
+                        RunThreads.of(scheduler, Thread.ofVirtual().name("client-" + process)));
     }
 
     @Override

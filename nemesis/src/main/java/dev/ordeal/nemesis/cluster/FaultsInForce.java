@@ -177,7 +177,7 @@ final class FaultsInForce {
         Runnable next =
                 () -> {
                     if (flapping.containsValue(down)) {
-                        var unused = flap(injection, down);
+                        RunThreads.supervise(cluster.scheduler(), flap(injection, down));
                     }
                 };
         long nanos = LinkTrouble.flapNanos(injection);

@@ -416,7 +416,9 @@ public final class LiveCluster implements Cluster {
                                 () -> {
                                     onReached.accept(node);
                                     // Changes happen in order, so the strike comes first.
-                                    var unused = workers.change(() -> supervisor.release(node));
+                                    RunThreads.supervise(
+                                            scheduler,
+                                            workers.change(() -> supervisor.release(node)));
                                 }));
     }
 

@@ -83,7 +83,7 @@ final class NodeWatch implements AutoCloseable {
     }
 
     void open() {
-        thread = Thread.ofVirtual().name("watch").start(this::watch);
+        thread = RunThreads.virtual("watch").start(this::watch);
     }
 
     private void watch() {

@@ -47,7 +47,9 @@ final class Repeats {
     private void maybe(Callable<Boolean> repetition) {
         if (random.nextDouble() < share) {
             sent++;
-            Thread.ofVirtual().name("repeat").start(() -> run(repetition));
+            RunThreads.of(scheduler, Thread.ofVirtual().name("repeat"))
+                    .newThread(() -> run(repetition))
+                    .start();
         }
     }
 

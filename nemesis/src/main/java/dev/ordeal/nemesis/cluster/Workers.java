@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -20,12 +21,14 @@ import java.util.function.Function;
 /// The threads of a live cluster: one for changes, and one for each question to a node. Results return to the scheduler's thread.
 final class Workers implements AutoCloseable {
     private final Scheduler scheduler;
-    private final ExecutorService changes =
-            Executors.newSingleThreadExecutor(Thread.ofVirtual().name("cluster").factory());
-    private final ExecutorService questions = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService changes;
+    private final ExecutorService questions;
 
     Workers(Scheduler scheduler) {
         this.scheduler = scheduler;
+        ThreadFactory threads = RunThreads.of(scheduler, Thread.ofVirtual().name("cluster"));
+        this.changes = Executors.newSingleThreadExecutor(threads);
+        this.questions = Executors.newThreadPerTaskExecutor(threads);
     }
 
     interface Task {
@@ -87,6 +90,9 @@ final class Workers implements AutoCloseable {
             }
             return answers;
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
             throw e.getCause() instanceof RuntimeException cause
                     ? cause
                     : new IllegalStateException(e.getCause());
@@ -99,7 +105,10 @@ final class Workers implements AutoCloseable {
             try {
                 T result = work.call();
                 scheduler.after(0, () -> outcome.complete(result));
-            } catch (Throwable thrown) {
+            } catch (Error error) {
+                // Callers would take it for a fault that could not be injected.
+                RunThreads.fail(scheduler, "a task", error);
+            } catch (Exception thrown) {
                 scheduler.after(0, () -> outcome.completeExceptionally(thrown));
             }
         });

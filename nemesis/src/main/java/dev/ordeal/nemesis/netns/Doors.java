@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.netns;
 
+import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.process.Splice;
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
@@ -26,8 +27,7 @@ final class Doors implements AutoCloseable {
     Doors(Path relay, Map<Address, Address> targets, BooleanSupplier lives) {
         targets.forEach((door, target) ->
                 threads.add(
-                        Thread.ofVirtual()
-                                .name("door " + door)
+                        RunThreads.virtual("door " + door)
                                 .start(() -> open(relay, door, target, lives))));
     }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.process;
 
 import dev.ordeal.nemesis.Link;
+import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,7 +61,7 @@ public final class LinkProxy implements AutoCloseable {
     private static final int TURN = 8;
 
     private final Selector selector;
-    private final Thread thread = Thread.ofPlatform().daemon().name("links").unstarted(this::run);
+    private final Thread thread = RunThreads.platform("links").unstarted(this::run);
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Set<Connection> connections = new HashSet<>();
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.process;
 
+import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,7 +25,7 @@ public final class Splice {
     static ServerSocketChannel serve(Consumer<SocketChannel> service) throws IOException {
         ServerSocketChannel server = ServerSocketChannel.open();
         server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 128);
-        Thread.ofVirtual().name("accept").start(() -> accept(server, service));
+        RunThreads.virtual("accept").start(() -> accept(server, service));
         return server;
     }
 
@@ -36,7 +37,7 @@ public final class Splice {
         while (server.isOpen()) {
             try {
                 SocketChannel accepted = server.accept();
-                Thread.ofVirtual().name("splice").start(() -> service.accept(accepted));
+                RunThreads.virtual("splice").start(() -> service.accept(accepted));
             } catch (IOException e) {
                 // The server is closed; or there are too many open files, which is temporary.
                 LockSupport.parkNanos(PAUSE_NANOS);
@@ -58,7 +59,7 @@ public final class Splice {
 
     /// Returns when both connections have ended and are closed.
     public static void run(SocketChannel one, SocketChannel other) {
-        Thread back = Thread.ofVirtual().name("splice").start(() -> pump(other, one));
+        Thread back = RunThreads.virtual("splice").start(() -> pump(other, one));
         pump(one, other);
         try {
             back.join();

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.process.ChildProcesses;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -254,8 +255,8 @@ final class ClientProgram implements AutoCloseable {
         Running(Process process) {
             this.process = process;
             // A wait for a pipe would occupy the carrier thread of the clients' virtual threads.
-            Thread.ofPlatform().daemon().name("client-program-in").start(this::write);
-            Thread.ofPlatform().daemon().name("client-program-out").start(this::read);
+            RunThreads.platform("client-program-in").start(this::write);
+            RunThreads.platform("client-program-out").start(this::read);
         }
 
         /// A program that ended right after its start is not started again at once. Otherwise nothing else would happen from then

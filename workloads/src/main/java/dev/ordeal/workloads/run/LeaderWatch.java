@@ -2,6 +2,7 @@ package dev.ordeal.workloads.run;
 
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.system.NodeStatus;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class LeaderWatch {
     }
 
     private void poll() {
-        var unused = cluster.leaders().thenAccept(this::saw);
+        RunThreads.supervise(cluster.scheduler(), cluster.leaders().thenAccept(this::saw));
     }
 
     private void saw(List<NodeStatus> leaders) {

@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.cluster.StartPatience;
 import dev.ordeal.nemesis.fault.Control;
@@ -218,7 +219,11 @@ public final class Runner {
     public void stopAtViolationOf(List<String> checks) {
         // In virtual time, the moment must not depend on the speed of the machine.
         boolean virtual = isSimulated() || spec.cluster().isVirtual();
-        Executor thread = task -> Thread.ofPlatform().daemon().name("judge").start(task);
+        Executor thread =
+                task ->
+                        RunThreads.of(scheduler, Thread.ofPlatform().daemon().name("judge"))
+                                .newThread(task)
+                                .start();
         Executor judges = virtual ? Runnable::run : thread;
         Consumer<ViolationWatch.Seen> stop = seen -> scheduler.after(0, () -> stopAt(seen));
         recorder.watchedBy(new ViolationWatch(checks, judges, stop));

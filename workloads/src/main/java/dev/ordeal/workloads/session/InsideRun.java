@@ -40,7 +40,7 @@ final class InsideRun {
     public static void main(String[] arguments) throws IOException {
         try {
             carryOut(PlanJson.read(Files.readString(FOLDER.resolve(PLAN))));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             e.printStackTrace();
             Files.writeString(FOLDER.resolve(FAILURE), Failure.inOneLine(e));
             if (Failure.isUnanswered(e)) {
