@@ -11,13 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Checks that a run tested anything: enough operations succeeded, and every requested kind of fault took effect.
+/// Checks that a run tested anything: enough operations succeeded, also [during the load][LoadAnswers], and every requested kind of fault took effect.
 final class Assumptions {
     static final String NAME = "assumptions";
 
     private Assumptions() {}
 
-    static Finding check(History history, Expectations expectations) {
+    static Finding check(RunRecord run) {
+        History history = run.history();
+        Expectations expectations = run.expectations();
         int[] ok = new int[history.names().size()];
         int[] all = new int[history.names().size()];
         int succeeded = 0;
@@ -57,6 +59,10 @@ final class Assumptions {
                 String none = "none of %s %s operations succeeded".formatted(all[f], name);
                 broken.add(optional ? none + lacking : none + firstAnswer(history, f));
             }
+        }
+        // The simulator checks each step inside the nodes, also while they answer nobody.
+        if (broken.isEmpty() && !run.checks().contains(Invariants.NAME)) {
+            new LoadAnswers(history).shortcoming().ifPresent(broken::add);
         }
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("operations", history.size());

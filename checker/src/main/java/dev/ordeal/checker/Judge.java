@@ -30,7 +30,7 @@ public final class Judge {
     /// Judges a record. Problems of the record are in the judgement and never thrown.
     public Judgement judge(RunRecord run, Bounds bounds) {
         List<Finding> findings = new ArrayList<>();
-        findings.add(Assumptions.check(run.history(), run.expectations()));
+        findings.add(Assumptions.check(run));
         RecordCheck whole = RecordCheck.of(run);
         if (!whole.isWhole()) {
             // The first finding gives the verdict its sentence: why a history is empty says more

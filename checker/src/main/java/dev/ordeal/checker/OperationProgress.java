@@ -66,7 +66,7 @@ final class OperationProgress {
                 Map.of());
     }
 
-    private static boolean isAnswered(Operation operation) {
+    static boolean isAnswered(Operation operation) {
         return operation.outcome() == Outcome.OK
                 || "mismatch".equals(operation.error())
                 || TestCommands.hasFailed(operation);

@@ -114,8 +114,7 @@ public record Verification(String check, String verdict, String how, Optional<St
             RecordCheck record = RecordCheck.of(run);
             now =
                     switch (finding.check()) {
-                        case Assumptions.NAME ->
-                                Assumptions.check(run.history(), run.expectations());
+                        case Assumptions.NAME -> Assumptions.check(run);
                         case RecordCheck.NAME -> record.finding();
                         case String check -> record.limited(new Judge().check(check, run, bounds));
                     };

@@ -132,9 +132,7 @@ final class ApplicationChecksTest {
     @Test
     void anOperationThatNeverWorksIsNamedWithItsAnswer() {
         fails("order", "HTTP 404 no such path", 2);
-        Finding finding =
-                Assumptions.check(log.history(), new Expectations(List.of(), 1, 0, SECOND));
-        assertThat(finding.verdict().sentence())
+        assertThat(assumptions().sentence())
                 .contains("none of 2 order operations succeeded: HTTP 404 no such path");
     }
 
@@ -145,5 +143,61 @@ final class ApplicationChecksTest {
                 .isEqualTo(new Verdict.Undecided("n1: its log was truncated"));
         log.nemesis(NemesisEvent.NodeFailed.asserting(2, "n1", "one leader", "", ""));
         assertThat(verdict(NodeFailures.NAME)).isInstanceOf(Verdict.Violated.class);
+    }
+
+    private Verdict assumptions() {
+        Expectations expected = new Expectations(List.of(), 1, 0, SECOND);
+        return Assumptions.check(new RunRecord(log.history(), List.of(), List.of(), expected))
+                .verdict();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 0, 5, 0, none of the 5 operations of the load succeeded: HTTP 503",
+        "0, 30, 0, 0, none of the 30 operations of the load succeeded",
+        "0, 2, 0, 0, tested something",
+        "6, 0, 100, 0, tested too little",
+        "6, 100, 0, 0, tested something",
+        "6, 0, 10, 0, tested something",
+        "6, 0, 10, 200, tested too little",
+        "6, 0, 0, 200, tested something",
+        "2, 122, 0, 0, tested too little"
+    })
+    void theLoadMustBeAnsweredOutsideOfFaults(
+            int succeeded, int failedInFault, int failedOtherwise, int skipped, String sentence) {
+        NemesisEvent.FaultRef kill = new NemesisEvent.FaultRef(1, "kill", "kill");
+        ok("get", "k1");
+        enter(RunPhase.LOAD);
+        for (int i = 0; i < succeeded; i++) {
+            ok("get", "k1");
+        }
+        fails("get", "HTTP 503", failedOtherwise);
+        log.nemesis(
+                new NemesisEvent.FaultInjected(++now, kill, List.of("api"), List.of(), List.of()));
+        fails("get", "HTTP 503", failedInFault);
+        log.nemesis(new NemesisEvent.FaultLifted(++now, kill, List.of("api")));
+        log.nemesis(new NemesisEvent.LoadEnded(++now, now, now, 300, skipped, "on time"));
+        enter(RunPhase.HEAL);
+        ok("get", "k1");
+        assertThat(assumptions().sentence()).contains(sentence);
+    }
+
+    @Test
+    void aKindThatFailsThroughoutTheLoadWasNotTested() {
+        ok("order", "k1");
+        enter(RunPhase.LOAD);
+        for (int i = 0; i < 20; i++) {
+            ok("browse", "k1");
+            fails("order", "HTTP 500", 1);
+        }
+        assertThat(assumptions().sentence()).contains("none of the 20 order operations");
+    }
+
+    @Test
+    void aLoadThatWasTurnedAwayTestedNothing() {
+        enter(RunPhase.LOAD);
+        ok("get", "k1");
+        log.nemesis(LoadAnswers.allTurnedAway(++now, 1));
+        assertThat(assumptions()).isInstanceOf(Verdict.Undecided.class);
     }
 }

@@ -120,6 +120,11 @@ public interface Cluster extends AutoCloseable {
         return new CompletableFuture<>();
     }
 
+    /// As [dev.ordeal.nemesis.system.HttpStatuses#turnedAway]; 0 for other systems.
+    default long turnedAway() {
+        return 0;
+    }
+
     /// Completes when the listener knows all that happened up to now.
     default CompletableFuture<Void> lookAtNodes() {
         return CompletableFuture.completedFuture(null);

@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
+import dev.ordeal.nemesis.system.HttpStatuses;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeEvidence;
@@ -353,6 +354,11 @@ public final class LiveCluster implements Cluster {
         List<NodeId> now = nodes();
         return faults.change(() -> now.stream().filter(watch::hasEnded).forEach(lives::kill))
                 .thenCompose(restarted -> workers.change(lives::awaitOverdue));
+    }
+
+    @Override
+    public long turnedAway() {
+        return spec.system() instanceof HttpStatuses statuses ? statuses.turnedAway() : 0;
     }
 
     @Override

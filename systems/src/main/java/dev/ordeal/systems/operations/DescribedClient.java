@@ -24,6 +24,7 @@ public final class DescribedClient implements Client {
     private final @Nullable Database database;
     private final HttpSession http;
     private volatile @Nullable Connection sql;
+    private int lastStatus;
 
     /// Makes a client for operations by their names.
     ///
@@ -42,6 +43,7 @@ public final class DescribedClient implements Client {
     public Completion invoke(Operation operation, Duration timeout) throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
         DescribedOperation described = described(operation.f());
+        lastStatus = 0;
         Variables variables = new Variables(operation);
         Completion completion =
                 described.isBuiltIn() && operation.f().equals(Operation.CAS)
@@ -50,6 +52,11 @@ public final class DescribedClient implements Client {
         return described.isBuiltIn()
                 ? BuiltIn.answer(operation, completion, described.hasResult())
                 : completion;
+    }
+
+    /// The HTTP status that the last operation got; 0 if it got none.
+    public int lastStatus() {
+        return lastStatus;
     }
 
     private DescribedOperation described(String name) {
@@ -114,7 +121,8 @@ public final class DescribedClient implements Client {
 
     private Completion send(Call call, Variables variables, long deadline) throws IOException {
         return switch (call) {
-            case HttpCall request -> request.send(http, variables, deadline);
+            case HttpCall request ->
+                    request.send(http, variables, deadline, status -> lastStatus = status);
             case SqlCall statements -> execute(statements, variables, deadline);
         };
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,8 @@ public record HttpCall(
     }
 
     /// Sends the request. The version in the response goes into the variables.
-    Completion send(HttpSession session, Variables variables, long deadlineNanos)
+    Completion send(
+            HttpSession session, Variables variables, long deadlineNanos, IntConsumer onStatus)
             throws IOException {
         HttpSession.Response response;
         try {
@@ -58,6 +60,7 @@ public record HttpCall(
         if (problem.isPresent()) {
             return new Completion.Unknown(problem.get());
         }
+        onStatus.accept(response.status());
         return switch (statuses.of(response).orElse(null)) {
             case OK -> result(response, variables);
             case ABSENT -> Completion.saw(null);

@@ -8,20 +8,29 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.operations.DescribedClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Gives each operation to whoever the description names for it: a test command, a described call, or the client with code.
 final class RoutingClient implements Client {
     private static final Duration SETUP_WAIT = Duration.ofSeconds(30);
+    private static final List<Integer> TURNED_AWAY = List.of(401, 403, 404);
 
     private final Description description;
     private final Placement node;
-    private final Client described;
+    private final DescribedClient described;
+    private final AtomicLong turnedAway;
 
     /// That of `client` or `client_of`; null: there is none.
     final @Nullable Client coded;
 
-    RoutingClient(Description description, Placement node, @Nullable Client coded) {
+    RoutingClient(
+            Description description,
+            Placement node,
+            @Nullable Client coded,
+            AtomicLong turnedAway) {
+        this.turnedAway = turnedAway;
         this.description = description;
         this.node = node;
         this.coded = coded;
@@ -51,8 +60,18 @@ final class RoutingClient implements Client {
             return new TestClient(tests, description.commands, node).invoke(operation, timeout);
         }
         return coded == null || description.load.operations.call(operation.f()).isPresent()
-                ? described.invoke(operation, timeout)
+                ? invokeDescribed(operation, timeout)
                 : coded.invoke(operation, timeout);
+    }
+
+    private Completion invokeDescribed(Operation operation, Duration timeout) throws IOException {
+        Completion completion = described.invoke(operation, timeout);
+        boolean isAnswer =
+                completion instanceof Completion.Ok || completion instanceof Completion.Refused;
+        if (isAnswer && TURNED_AWAY.contains(described.lastStatus())) {
+            turnedAway.incrementAndGet();
+        }
+        return completion;
     }
 
     @Override

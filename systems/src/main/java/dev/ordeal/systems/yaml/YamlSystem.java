@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.HttpStatuses;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.LogRules;
@@ -35,15 +36,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A system that a [file][Description] describes.
 class YamlSystem extends DescribedSystem
-        implements RunsCommands, ContainerImage, Explorable, AutoCloseable {
+        implements RunsCommands, HttpStatuses, ContainerImage, Explorable, AutoCloseable {
     private final Description description;
     private final Services usual;
+    private final AtomicLong turnedAway = new AtomicLong();
     private @Nullable ClientProgram program;
     private volatile boolean setsUp;
 
@@ -266,7 +269,12 @@ class YamlSystem extends DescribedSystem
 
     @Override
     public Client open(Placement node, long process) throws Exception {
-        return new RoutingClient(description, node, coded(node, process));
+        return new RoutingClient(description, node, coded(node, process), turnedAway);
+    }
+
+    @Override
+    public long turnedAway() {
+        return turnedAway.get();
     }
 
     private @Nullable Client coded(Placement node, long process) throws Exception {

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.run;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.ordeal.checker.LoadAnswers;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
@@ -305,6 +306,8 @@ public final class Runner {
 
     private CompletableFuture<Void> load() {
         enter(RunPhase.LOAD);
+        long answeredBefore = clients.ok;
+        long turnedAwayBefore = cluster.turnedAway();
         long started = scheduler.nanos();
         loadEndsNanos = started + spec.time().toNanos();
         var unused = scheduler.after(spec.time().toNanos(), this::loadTimeOver);
@@ -316,6 +319,10 @@ public final class Runner {
                     long lasted = scheduler.nanos() - started;
                     recorder.add(now ->
                             new LoadEnded(now, planned, lasted, arrived, skipped, loadEnded));
+                    long answered = clients.ok - answeredBefore;
+                    if (answered > 0 && cluster.turnedAway() - turnedAwayBefore >= answered) {
+                        recorder.add(now -> LoadAnswers.allTurnedAway(now, answered));
+                    }
                     enter(RunPhase.HEAL);
                     cluster.calm();
                 });

@@ -1,0 +1,148 @@
+package dev.ordeal.checker;
+
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
+import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
+import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.RunPhase;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Decides whether the system answered enough of the load to be tested by it. Operations before and after the load do not count. An
+/// operation without an answer is *unexplained* unless it overlaps a fault or the recovery from one.
+public final class LoadAnswers {
+    private static final String TURNED_AWAY = "turned-away";
+    private static final long RECOVERY_NANOS = 2_000_000_000L;
+
+    /// The assumed length of an operation with an unknown outcome, which has no end in the history.
+    private static final long UNKNOWN_NANOS = 1_000_000_000L;
+
+    /// This many answers are a test, however many operations got none.
+    private static final int MANY_ANSWERS = 100;
+
+    /// Fewer answers are no test of a large load, even if faults explain the rest.
+    private static final int FEW_ANSWERS = 5;
+
+    /// Fewer operations may all fail by chance, as in a shrunk plan.
+    private static final int SAMPLE = 20;
+
+    private record Outage(long fromNanos, long toNanos) {}
+
+    private static final class Counts {
+        int tried;
+        int succeeded;
+        int answered;
+        int unexplained;
+        long busyNanos;
+        long unexplainedNanos;
+        String lastError = "";
+    }
+
+    private final History history;
+    private final List<Outage> outages;
+    private final Counts all = new Counts();
+    private final Map<String, Counts> byKind = new TreeMap<>();
+
+    LoadAnswers(History history) {
+        this.history = history;
+        this.outages = outages(history);
+        long began = history.enteredNanos(RunPhase.LOAD);
+        long ended = history.enteredNanos(RunPhase.HEAL);
+        for (Operation operation : history.operations()) {
+            if (operation.invokedNanos() >= began && operation.invokedNanos() < ended) {
+                count(operation, all);
+                count(operation, byKind.computeIfAbsent(operation.f(), first -> new Counts()));
+            }
+        }
+    }
+
+    /// The event that says that all answers of the load had the HTTP status 401, 403 or 404. Their operations do not show that if the
+    /// description counts these statuses as done.
+    public static NemesisEvent allTurnedAway(long timeNanos, long answers) {
+        return new Foreign(timeNanos, TURNED_AWAY, Map.of("answers", answers));
+    }
+
+    private static List<Outage> outages(History history) {
+        Map<Object, Long> recovered = new HashMap<>();
+        history.nemesis(FaultLifted.class)
+                .forEach(lifted ->
+                        recovered.put(
+                                lifted.fault().strike(), lifted.timeNanos() + RECOVERY_NANOS));
+        return history.nemesis(FaultInjected.class)
+                .map(struck ->
+                        new Outage(
+                                struck.timeNanos(),
+                                recovered.getOrDefault(struck.fault().strike(), Long.MAX_VALUE)))
+                .toList();
+    }
+
+    private void count(Operation operation, Counts counts) {
+        long from = operation.invokedNanos();
+        long to =
+                operation.returnedNanos() == Operation.NEVER
+                        ? from + UNKNOWN_NANOS
+                        : operation.returnedNanos();
+        counts.tried++;
+        counts.busyNanos += to - from;
+        counts.succeeded += operation.outcome() == Outcome.OK ? 1 : 0;
+        if (OperationProgress.isAnswered(operation)) {
+            counts.answered++;
+            return;
+        }
+        if (operation.error() != null) {
+            counts.lastError = ": " + operation.error();
+        }
+        if (counts.answered < MANY_ANSWERS
+                && outages.stream()
+                        .noneMatch(outage -> outage.fromNanos <= to && from <= outage.toNanos)) {
+            counts.unexplained++;
+            counts.unexplainedNanos += to - from;
+        }
+    }
+
+    /// Why the load tested nothing or too little; empty if it tested enough.
+    Optional<String> shortcoming() {
+        if (history.nemesis(Foreign.class).anyMatch(event -> event.f().equals(TURNED_AWAY))) {
+            return Optional.of(
+                    "every answer of the load was HTTP 401, 403 or 404: check the paths and the credentials");
+        }
+        int skipped = history.nemesis(LoadEnded.class).mapToInt(LoadEnded::missed).sum();
+        if (all.succeeded == 0 && (all.unexplained > 0 || all.tried + skipped >= SAMPLE)) {
+            return Optional.of(
+                    "none of the %s operations of the load succeeded%s"
+                            .formatted(all.tried, all.lastError));
+        }
+        if (hardlyAnswered(skipped)) {
+            return Optional.of(
+                    "it tested too little, because only %s of the %s operations of the load were answered%s"
+                            .formatted(all.answered, all.tried + skipped, all.lastError));
+        }
+        for (var kind : byKind.entrySet()) {
+            Counts counts = kind.getValue();
+            if (counts.answered == 0 && counts.unexplained >= SAMPLE) {
+                return Optional.of(
+                        "none of the %s %s operations of the load succeeded%s"
+                                .formatted(counts.tried, kind.getKey(), counts.lastError));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// A system that hangs fails few operations, but keeps the clients busy. So the skipped operations are shared out by the clients' time.
+    private boolean hardlyAnswered(int skipped) {
+        double unexplained =
+                all.unexplained
+                        + (double) skipped * all.unexplainedNanos / Math.max(1, all.busyNanos);
+        boolean underATenth = all.answered < MANY_ANSWERS && unexplained > 9 * all.answered;
+        boolean nextToNone =
+                all.answered < FEW_ANSWERS && all.tried > SAMPLE * Math.max(1, all.answered);
+        return underATenth || nextToNone;
+    }
+}
