@@ -1,7 +1,7 @@
 // Starts a program on a simulated machine: in namespaces of its own, with all of the real file system read-only, and with a filter
 // that hands its system calls to a supervisor. It uses no library, so that it is small and runs on any Linux.
 //
-//   launch -s NUMBER -e NUMBER -f FILTER -h NAME -a ADDRESS -p NUMBER -R ROOT -b SOURCE TARGET … -r SOURCE TARGET … -d DIRECTORY -- PROGRAM ARGUMENTS
+//   launch -s NUMBER -e NUMBER -f FILTER -h NAME -a ADDRESS -p NUMBER -i 0|1 -R ROOT -b SOURCE TARGET … -r SOURCE TARGET … -d DIRECTORY -- PROGRAM ARGUMENTS
 //
 //   -s  the process of the supervisor, which starts this one: when it ends, everything here does
 //   -e  the descriptor that becomes the standard output and error
@@ -9,6 +9,7 @@
 //   -h  the name of the machine
 //   -a  its network address, a number of 32 bits in decimal
 //   -p  the process number after which the next ones are given
+//   -i  0: the program itself is process 1, as in a container; by default it is the child of an init that reaps orphans
 //   -R  the files of an image, which take the place of the real file system; the program is root there, with few capabilities
 //   -W  the same, and the program can write them
 //   -n  the process that holds the overlays (see below), in whose namespaces ROOT and the sources are
@@ -18,7 +19,7 @@
 //
 // When everything is ready, descriptor 3 of the first process is a socket of the machine's network, and 4 is the filter. The first process
 // ends with the program's exit code, or with 128 and the number of the signal. What fails is written to the standard error, and ends it
-// with 125. When the program ends, its exit code is written there at once, as one byte: its children may live on.
+// with 125. When the program ends, the init writes its exit code there at once, as one byte: its children may live on.
 //
 // Overlays outlive programs, and all programs of a machine need the same mount of one. Two more forms see to that:
 //
@@ -544,7 +545,7 @@ static int start(int count, char **arguments) {
   char **environment = arguments + count + 1;
   const char *host = "node", *directory = "/", *last_process = 0, *filter = "", *root = 0;
   uint32_t address = 0;
-  long supervisor = 0, output = 2;
+  long supervisor = 0, output = 2, has_init = 1;
   const char *overlays = 0, *overlay = 0;
   long holder = 0, is_writable = 0;
   static struct bind binds[MOUNTS];
@@ -558,6 +559,7 @@ static int start(int count, char **arguments) {
       case 'h': host = value; break;
       case 'a': address = (uint32_t)number(value); break;
       case 'p': last_process = value; break;
+      case 'i': has_init = number(value); break;
       case 'd': directory = value; break;
       case 'R': root = value; break;
       case 'W': root = value; is_writable = 1; break;
@@ -607,8 +609,12 @@ static int start(int count, char **arguments) {
   must_at("enter ", directory, chdir, directory);
   if (last_process) sysctl("/proc/sys/kernel/ns_last_pid", last_process);
 
-  long child = checked("start a process", "", "clone", fork_with(0));
-  if (child > 0) return init(child);
+  if (root) must("start a session", setsid, 0);
+  if (has_init) {
+    long child = checked("start a process", "", "clone", fork_with(0));
+    if (child > 0) return init(child);
+    if (root) must("start a process group", setpgid, 0, 0);
+  }
   limits();
   if (root) limit_capabilities();
   install_filter(filter);

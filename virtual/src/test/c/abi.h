@@ -38,6 +38,7 @@
 #include <time.h>
 #include <unistd.h>
 #include <utime.h>
+#include <asm/termbits.h>
 #include <linux/aio_abi.h>
 #include <linux/audit.h>
 #include <linux/close_range.h>

@@ -103,7 +103,7 @@ final class ImageMachines {
         emptyTmpfs(name);
         Shell shell =
                 new SimulatedShell(
-                        host.linuxMachine(name, directory), program -> Variables.inImage());
+                        host.entryPointMachine(name, directory), program -> Variables.inImage());
         Shell.Job command =
                 new Shell.Job(job.launch().command(), job.launch().environment(), directory);
         Shell.Exit exit =

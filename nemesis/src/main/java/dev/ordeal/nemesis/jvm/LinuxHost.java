@@ -6,6 +6,8 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.cluster.Supervisor;
+import dev.ordeal.nemesis.system.EntryPoint;
+import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Services;
@@ -15,9 +17,11 @@ import dev.ordeal.virtual.kernel.process.UsedFiles;
 import dev.ordeal.virtual.world.Equipment;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,6 +31,7 @@ final class LinuxHost extends VirtualHost {
     private final ImageMachines images = new ImageMachines(spec, this);
 
     private final Supervisor supervisor = new LinuxSupervisor();
+    private final SequencedSet<NodeId> startOrder = new LinkedHashSet<>();
 
     LinuxHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
         super(spec, addresses);
@@ -74,6 +79,14 @@ final class LinuxHost extends VirtualHost {
         return linuxMachine(node, directory(node));
     }
 
+    /// The machine for the program of a node or a job, as opposed to commands beside it.
+    Machine entryPointMachine(NodeId node, Path directory) {
+        Machine machine = linuxMachine(node, directory);
+        return spec.system() instanceof FromImages system
+                ? machine.startsEntryPoint(system.entryPoint(node))
+                : machine;
+    }
+
     Machine linuxMachine(NodeId node, Path directory) {
         List<String> properties = List.of("-D" + JavaProgram.SIMULATED + "=true");
         Equipment forJvms = Machine.outside(() -> new JvmEquipment(spec.seed(), properties));
@@ -108,7 +121,8 @@ final class LinuxHost extends VirtualHost {
     @Override
     Program start(NodeId node, Launch launch, Path log) {
         images.beforeStart(node);
-        Machine machine = linuxMachine(node);
+        startOrder.add(node);
+        Machine machine = entryPointMachine(node, directory(node));
         Installation installation = installation(launch);
         installation.folders().forEach((view, folder) -> machine.shows(folder, view));
         Map<String, String> variables = installation.variables(launch.environment());
@@ -142,6 +156,9 @@ final class LinuxHost extends VirtualHost {
 
     @Override
     public synchronized void close() {
+        if (spec.system() instanceof FromImages system) {
+            stopContainers(system);
+        }
         super.close();
         if (!started.isEmpty()) {
             writeUsedFiles();
@@ -156,6 +173,19 @@ final class LinuxHost extends VirtualHost {
         Path file = spec.directory().resolve(DiskKind.STRICT_EFFECTS);
         nodesByEffect.forEach((effect, nodes) ->
                 Program.append(file, String.join(", ", nodes) + ": " + effect + "\n"));
+    }
+
+    /// As `docker compose stop` does, it stops a service before those that it depends on.
+    private void stopContainers(FromImages system) {
+        for (NodeId node : startOrder.reversed()) {
+            if (started.get(node) instanceof LinuxNode running) {
+                EntryPoint.Stop stop = system.entryPoint(node).stop();
+                if (stop != null) {
+                    running.stop(stop);
+                }
+                running.kill();
+            }
+        }
     }
 
     private void writeUsedFiles() {

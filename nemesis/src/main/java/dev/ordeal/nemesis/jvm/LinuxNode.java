@@ -1,13 +1,18 @@
 package dev.ordeal.nemesis.jvm;
 
+import dev.ordeal.nemesis.cluster.NodeHost.Life;
+import dev.ordeal.nemesis.system.EntryPoint;
 import dev.ordeal.virtual.kernel.LinuxProgram;
 import dev.ordeal.virtual.world.Node;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /// The program of a node and its companions, as real processes on a simulated machine. The node lives as long as the program.
 final class LinuxNode extends Program {
+    private static final long POLL_NANOS = 10_000_000;
+
     private final List<LinuxProgram> programs = new ArrayList<>();
 
     LinuxNode(Path log) {
@@ -42,6 +47,25 @@ final class LinuxNode extends Program {
             }
         }
         writeLog();
+    }
+
+    /// Sends the stop signal, and waits until the program has exited or its grace period is over.
+    void stop(EntryPoint.Stop stop) {
+        if (life() != Life.RUNNING) {
+            return;
+        }
+        prints("ordeal: the run is over: sending signal " + stop.signal());
+        programs.getFirst().signal(stop.signal());
+        long deadline = System.nanoTime() + stop.gracePeriod().toNanos();
+        while (!isOver()
+                && System.nanoTime() < deadline
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        prints(
+                isOver()
+                        ? "ordeal: stopped with " + exit()
+                        : "ordeal: killed after stop_grace_period");
     }
 
     @Override

@@ -1,9 +1,11 @@
 package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.system.EntryPoint;
 import dev.ordeal.virtual.kernel.LinuxProgram;
 import dev.ordeal.virtual.kernel.SysFs;
 import dev.ordeal.virtual.kernel.abi.Architecture;
+import dev.ordeal.virtual.kernel.process.ContainerOptions;
 import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Host;
 import dev.ordeal.virtual.world.World;
@@ -83,6 +85,9 @@ final class Machine {
     /// Null: it has the real file system.
     private @Nullable Volumes image;
 
+    /// Null: its programs are no entry points.
+    private @Nullable ContainerOptions container;
+
     /// @param folder where its programs may write
     /// @param view where they find that folder
     /// @param beside where the machine keeps what it has beside that
@@ -102,6 +107,13 @@ final class Machine {
     /// Gives it an image in place of the real file system. All its programs start in the working directory of that.
     void runs(Volumes volumes) {
         image = volumes;
+    }
+
+    /// What it starts from now on is the entry point of a container.
+    Machine startsEntryPoint(EntryPoint entryPoint) {
+        container =
+                new ContainerOptions(entryPoint.init(), entryPoint.stdinOpen(), entryPoint.tty());
+        return this;
     }
 
     /// Does something with real files, while the simulation stands still.
@@ -151,7 +163,8 @@ final class Machine {
             return LinuxProgram.start(
                     world,
                     name,
-                    new LinuxProgram.Start(command, environment, start, folders, equipment),
+                    new LinuxProgram.Start(
+                            command, environment, start, folders, equipment, container),
                     printed);
         } catch (IOException e) {
             throw new ClusterException(String.valueOf(e.getMessage()), e);

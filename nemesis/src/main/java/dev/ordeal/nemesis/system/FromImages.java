@@ -20,6 +20,11 @@ public interface FromImages {
 
     Container container(NodeId node);
 
+    /// That of a node or a job.
+    default EntryPoint entryPoint(NodeId machine) {
+        return EntryPoint.DEFAULT;
+    }
+
     /// Host names of a node, beside its own and that of its service.
     SortedSet<String> aliases(NodeId node);
 

@@ -34,6 +34,7 @@ public final class ComposeFile {
 
     private final Map<String, ComposeService> services = new LinkedHashMap<>();
     private final ProjectLoader loader;
+    private final Map<NodeId, ComposeService> machines = new LinkedHashMap<>();
     private final Set<String> written;
 
     /// @param files each overrides those before it
@@ -65,7 +66,7 @@ public final class ComposeFile {
         }
         services.values().removeIf(service -> service.count == 0);
         services.values().forEach(this::link);
-        checkNames();
+        nameMachines();
         services.values().forEach(this::noteSharing);
     }
 
@@ -83,16 +84,18 @@ public final class ComposeFile {
         }
     }
 
-    private void checkNames() {
-        Set<String> taken = new HashSet<>();
+    private void nameMachines() {
+
         for (ComposeService service : services.values()) {
             if (!service.name.matches("[\\w.-]{1,200}")) {
                 service.keys.problem(
                         "a name has up to 200 letters, digits, dots, dashes and underscores: rename the service");
                 continue;
             }
-            for (NodeId node : Service.of(service.name, service.count, List.of()).nodes()) {
-                if (Services.isReserved(node.name()) || !taken.add(node.name())) {
+            for (NodeId node :
+                    Service.of(service.name, isJob(service) ? 1 : service.count, List.of())
+                            .nodes()) {
+                if (Services.isReserved(node.name()) || machines.put(node, service) != null) {
                     service.keys.problem(
                             "another machine is called " + node + ": rename the service");
                 }
@@ -125,6 +128,11 @@ public final class ComposeFile {
 
     public Optional<ComposeService> named(String name) {
         return Optional.ofNullable(services.get(name));
+    }
+
+    /// That of a node, or of the machine of a job.
+    public ComposeService serviceOn(NodeId machine) {
+        return Objects.requireNonNull(machines.get(machine));
     }
 
     /// Whether the file has such a service, even if it is not started.

@@ -43,6 +43,11 @@ public final class ComposeService {
                     "profiles",
                     "container_name",
                     "hostname",
+                    "init",
+                    "stop_signal",
+                    "stop_grace_period",
+                    "stdin_open",
+                    "tty",
                     "networks",
                     "restart");
 
@@ -56,9 +61,6 @@ public final class ComposeService {
                     "attach",
                     "pull_policy",
                     "platform",
-                    "init",
-                    "stop_signal",
-                    "stop_grace_period",
                     "shm_size");
 
     public enum Condition {
@@ -88,6 +90,7 @@ public final class ComposeService {
     final String workingDirectory;
 
     final String user;
+    final ServiceProcess process;
 
     /// As an image has it.
     final List<String> healthcheck;
@@ -105,6 +108,7 @@ public final class ComposeService {
         this.name = name;
         keys = file.get("services").get(name);
         count = count();
+        process = new ServiceProcess(keys);
         ports = ports();
         image = new ImageSource(keys.get("image").text(), name, build());
         entrypoint = keys.get("entrypoint").words();

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.Container.Kind;
 import dev.ordeal.nemesis.system.Container.Volume;
+import dev.ordeal.nemesis.system.EntryPoint;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.systems.compose.ComposeService.Condition;
 import dev.ordeal.systems.image.Accounts;
@@ -102,6 +103,10 @@ public final class ServiceImage {
                 e);
     }
 
+    public EntryPoint entryPoint() {
+        return service.process.entryPoint(config().start().stopSignal());
+    }
+
     /// A service with an entry point of its own does not get the image's command.
     public Launch launch(String hostname) {
         ImageConfig.Start start = config().start();
@@ -119,6 +124,9 @@ public final class ServiceImage {
         SortedMap<String, String> environment =
                 new TreeMap<>(
                         Map.of("PATH", USUAL_PATH, "HOME", user().home(), "HOSTNAME", hostname));
+        if (service.process.tty) {
+            environment.put("TERM", "xterm");
+        }
         start.environment().stream()
                 .map(variable -> variable.split("=", 2))
                 .filter(parts -> parts.length == 2)

@@ -24,7 +24,8 @@ public record ImageConfig(
             List<String> command,
             List<String> environment,
             String workingDirectory,
-            String user) {}
+            String user,
+            String stopSignal) {}
 
     static ImageConfig parse(String json) throws IOException {
         JsonNode image = ImageCache.JSON.readTree(json);
@@ -36,7 +37,8 @@ public record ImageConfig(
                         texts(config.path("Cmd")),
                         texts(config.path("Env")),
                         config.path("WorkingDir").asText(""),
-                        config.path("User").asText("")),
+                        config.path("User").asText(""),
+                        config.path("StopSignal").asText("")),
                 keys(config.path("Volumes")).toList(),
                 keys(config.path("ExposedPorts"))
                         .filter(port -> port.matches("\\d{1,5}(/tcp)?"))

@@ -61,7 +61,7 @@ public final class Images {
         OptionalLibraries.TAR.require();
         Optional<String> saved = saved(source, notes);
         String id = saved.isPresent() ? saved.get() : fetch(source, notes);
-        String key = ImageCache.digest(id + mountPoints);
+        String key = ImageCache.digest(UnpackedImage.FORMAT + id + mountPoints);
         cache.fill(
                 cache.root(key),
                 directory -> UnpackedImage.write(directory, cache, id, mountPoints));

@@ -2,6 +2,7 @@ package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Container;
+import dev.ordeal.nemesis.system.EntryPoint;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.systems.compose.ComposeService;
@@ -34,6 +35,11 @@ class ImageSystem extends YamlSystem implements FromImages {
     @Override
     public Container container(NodeId node) {
         return composed.image(serviceOf(node)).container();
+    }
+
+    @Override
+    public EntryPoint entryPoint(NodeId machine) {
+        return composed.image(composed.file.serviceOn(machine)).entryPoint();
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.nemesis.system.Container;
+import dev.ordeal.nemesis.system.EntryPoint;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.systems.fetch.Fetched;
 import dev.ordeal.systems.image.Images;
@@ -12,6 +13,7 @@ import dev.ordeal.systems.yaml.ComposedServices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -23,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ComposeFileTest {
     private static final String CONFIG =
 """
-{"Entrypoint": ["entry"], "Cmd": ["serve"], "Env": ["A=image", "B=image"], "WorkingDir": "/app", "User": "app",
+{"Entrypoint": ["entry"], "Cmd": ["serve"], "Env": ["A=image", "B=image"], "WorkingDir": "/app", "User": "app", "StopSignal": "SIGQUIT",
  "Volumes": {"/data": {}}, "ExposedPorts": {"80/tcp": {}, "53/udp": {}}, "Healthcheck": {"Test": ["CMD", "ping"]}}
 """;
 
@@ -67,6 +69,35 @@ final class ComposeFileTest {
     void variablesAreFilledIn(String text, String filled) {
         assertThat(new Interpolation(Map.of("SET", "1", "EMPTY", "")::get).fill(text))
                 .isEqualTo(filled);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stop_signal: SIGINT, 2, 10",
+        "stop_signal: winch, 28, 10",
+        "stop_signal: SIGRTMIN+3, 37, 10",
+        "stop_signal: 1, 1, 10",
+        "stop_grace_period: 1m30s, 3, 90"
+    })
+    void theStopSignalComesFromTheServiceOrItsImage(String key, int signal, int seconds)
+            throws IOException {
+        ComposeFile file =
+                read("services: {web: {image: app, init: true, tty: true, " + key + "}}");
+
+        assertThat(image(file, "web").entryPoint())
+                .isEqualTo(
+                        new EntryPoint(
+                                true,
+                                false,
+                                true,
+                                new EntryPoint.Stop(signal, Duration.ofSeconds(seconds))));
+        assertThat(file.notHonoured()).isEmpty();
+    }
+
+    @Test
+    void anUnknownStopSignalIsAProblem() {
+        assertThatThrownBy(() -> read("services: {web: {image: app, stop_signal: SIGEND}}"))
+                .hasMessageContaining("stop_signal: this must be a signal");
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.ordeal.virtual.kernel.abi.SystemCall;
 import dev.ordeal.virtual.kernel.host.HostException;
 import dev.ordeal.virtual.kernel.host.Launcher;
 import dev.ordeal.virtual.kernel.process.Batch;
+import dev.ordeal.virtual.kernel.process.ContainerOptions;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.Program;
@@ -25,12 +26,14 @@ public final class LinuxProgram extends Program {
     /// What is to be started.
     ///
     /// @param directory where it starts, as the program sees it
+    /// @param container null unless it is the entry point of a container
     public record Start(
             List<String> command,
             Map<String, String> environment,
             Path directory,
             Folders folders,
-            Equipment equipment) {}
+            Equipment equipment,
+            @Nullable ContainerOptions container) {}
 
     /// What the program finds on its machine. The rest of the real file system is there, too, and read-only.
     ///
@@ -86,6 +89,7 @@ public final class LinuxProgram extends Program {
                 start.directory,
                 paths,
                 start.equipment,
+                start.container,
                 folders.image == null ? FILTER : FILTER_IN_IMAGE);
     }
 

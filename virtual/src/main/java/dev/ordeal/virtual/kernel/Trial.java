@@ -49,7 +49,7 @@ final class Trial {
         var folders =
                 new LinuxProgram.Folders(
                         directory.resolve("own"), view, directory, List.of(), new TreeMap<>());
-        var start = new LinuxProgram.Start(COMMAND, Map.of(), view, folders, Equipment.NONE);
+        var start = new LinuxProgram.Start(COMMAND, Map.of(), view, folders, Equipment.NONE, null);
         List<String> lines = new ArrayList<>();
         World world = new World(1);
         LinuxProgram program =

@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordeal.virtual.kernel.process.ContainerOptions;
 import dev.ordeal.virtual.kernel.process.RootFs;
 import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.World;
@@ -26,6 +27,7 @@ final class SimulatedMachines {
     final SortedMap<Path, Path> neighbours = new TreeMap<>();
     Equipment equipment = Equipment.NONE;
     @Nullable RootFs image;
+    @Nullable ContainerOptions container;
     private final Path folder;
 
     SimulatedMachines(Path folder, long seed) {
@@ -65,7 +67,8 @@ final class SimulatedMachines {
                                 view,
                                 new LinuxProgram.Folders(
                                         own(machine), view, beside, classes, neighbours, image),
-                                equipment),
+                                equipment,
+                                container),
                         new LinuxProgram.Printed(printed::add, printed::add));
         program.endInput();
         return program;

@@ -26,6 +26,7 @@ import dev.ordeal.virtual.kernel.fd.FdTable;
 import dev.ordeal.virtual.kernel.fd.FileDescription;
 import dev.ordeal.virtual.kernel.fd.Inotify;
 import dev.ordeal.virtual.kernel.fd.PipeEnd;
+import dev.ordeal.virtual.kernel.fd.Terminal;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.process.FileLocks;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
@@ -155,11 +156,15 @@ public final class FdCalls {
                 thread.memory().putInt(argp, socket.unsent());
                 yield OK;
             }
-            // Names of interfaces, for example, are asked at any socket.
-            default ->
-                    description instanceof Socket || description instanceof Netlink
-                            ? BY_KERNEL
-                            : ENOTTY;
+            default -> {
+                if (description instanceof Terminal terminal) {
+                    yield terminal.ioctl(thread.memory(), thread.process.pgid(), request, argp);
+                }
+                // Names of interfaces, for example, are asked at any socket.
+                yield description instanceof Socket || description instanceof Netlink
+                        ? BY_KERNEL
+                        : ENOTTY;
+            }
         };
     }
 

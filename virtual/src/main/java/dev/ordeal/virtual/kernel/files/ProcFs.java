@@ -112,7 +112,8 @@ public final class ProcFs {
             case "/proc/sys/kernel/osrelease" -> RELEASE + "\n";
             case "/proc/sys/kernel/version" -> VERSION + "\n";
             case "/etc/machine-id" -> uuid("machine " + reader.program.name).replace("-", "");
-            case "/proc/1/cmdline" -> "init\0";
+            case "/proc/1/cmdline" ->
+                    reader.program.processes().withPid(1) == null ? "init\0" : null;
             case "/proc/sys/kernel/random/uuid" -> uuid(reader.program.random.nextLong());
             case "/proc/sys/kernel/random/boot_id" -> uuid(reader.program.name);
             default -> EMPTY.matcher(path).matches() ? "" : ofProcess(reader, path);

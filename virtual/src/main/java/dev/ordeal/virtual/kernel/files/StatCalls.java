@@ -7,6 +7,7 @@ import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_EMPTY_PATH;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_SYMLINK_NOFOLLOW;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.NAME_MAX;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_PATH;
 import static dev.ordeal.virtual.kernel.abi.Mount.EXT4_SUPER_MAGIC;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
@@ -15,6 +16,7 @@ import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.Statfs;
 import dev.ordeal.virtual.kernel.fd.FileDescription;
+import dev.ordeal.virtual.kernel.fd.Terminal;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
@@ -106,6 +108,11 @@ public final class StatCalls {
 
     /// @param simulated what the file stands in for; null if it is the kernel's
     private Result replyAndClose(int file, @Nullable FileDescription simulated, Reply reply) {
+        // glibc buffers by line only on a character device.
+        if (simulated instanceof Terminal && Linux.exists("/dev/tty")) {
+            Linux.close(file);
+            return replyAndClose(Linux.open("/dev/tty", O_PATH), null, reply);
+        }
         String path = simulated == null ? Linux.readlink("/proc/self/fd/" + file) : "";
         int inode = simulated instanceof Socket socket ? socket.inode() : 0;
         try {

@@ -126,6 +126,9 @@ final class Handover {
             } else if (program.killIfOutOfMemory()) {
                 return false;
             } else {
+                if (thread.process.isInit()) {
+                    program.lifecycle().reapTracedThreads();
+                }
                 watchdog = watchdog == null ? new NoSyscallWatchdog(thread) : watchdog;
                 watchdog.tick();
                 if (watchdog.maySpin()) {

@@ -110,6 +110,11 @@ public final class LinuxProcess {
         return innermost("/proc/" + process + "/task/" + thread, "NSpid:", thread);
     }
 
+    /// Whether it is process 1, which gets only the signals that it handles; see pid_namespaces(7).
+    boolean isInit() {
+        return pid == 1;
+    }
+
     /// Its thread that the program knows by this number.
     public @Nullable LinuxThread thread(int number) {
         return threads.values().stream()
@@ -119,7 +124,7 @@ public final class LinuxProcess {
     }
 
     /// The number of its group of processes, as the program sees it.
-    int pgid() {
+    public int pgid() {
         return innermost("/proc/" + hostPid, "NSpgid:", -1);
     }
 
@@ -210,7 +215,7 @@ public final class LinuxProcess {
     }
 
     /// A thread that ends while ptrace has it stays until the tracer takes note, and so does its process.
-    private void reapThreads() {
+    void reapThreads() {
         for (LinuxThread each : threads.values()) {
             boolean unused = Ptrace.hasStopped(each.hostTid);
         }

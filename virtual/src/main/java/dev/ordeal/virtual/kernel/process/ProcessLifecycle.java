@@ -22,6 +22,7 @@ import dev.ordeal.virtual.kernel.patch.Tracee;
 import dev.ordeal.virtual.kernel.patch.Vdso;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Begins and ends the threads and processes of a program. The kernel does that within the turn of whoever caused it, so that it always
@@ -50,6 +51,10 @@ final class ProcessLifecycle {
         first.beginCall(notifier.last(first.arguments));
         firstProcess = first.process;
         first.ready();
+    }
+
+    LinuxProcess firstProcess() {
+        return Objects.requireNonNull(firstProcess);
     }
 
     /// A new thread or process stands still until its maker has made its next call.
@@ -207,6 +212,10 @@ final class ProcessLifecycle {
         if (process.over) {
             return;
         }
+        if (program.container != null && (process == firstProcess || isInitDying())) {
+            endContainer();
+            return;
+        }
         awaitEnd(process);
         LinuxThread vforkParent = process.vforkParent;
         process.vforkParent = null;
@@ -223,6 +232,9 @@ final class ProcessLifecycle {
         }
         resumeVforkParent(vforkParent);
         for (LinuxProcess each : orphans) {
+            if (program.isOver()) {
+                return;
+            }
             processes.reparent(each);
             if (each.over) {
                 notifyParent(each);
@@ -240,7 +252,7 @@ final class ProcessLifecycle {
                 long unused = Linux.call(SystemCall.KILL, each.hostPid, SIGKILL, 0);
             }
         }
-        killed.reversed().forEach(ProcessLifecycle::awaitEnd);
+        killed.reversed().forEach(ProcessLifecycle::awaitEnd); // Process 1 ends last.
         killed.forEach(processes::markEnded);
         program.finish();
     }
@@ -250,6 +262,25 @@ final class ProcessLifecycle {
         if (process.batch != null) {
             int unused = process.batch.close();
         }
+    }
+
+    private boolean isInitDying() {
+        return firstProcess().isInit() && isDying(firstProcess());
+    }
+
+    /// The entry point is exiting. It must not be killed with the others, which would replace its exit code.
+    private void endContainer() {
+        LinuxProcess first = firstProcess();
+        for (Waiting waiting = new Waiting(); !first.hasEnded(0); ) {
+            reapTracedThreads();
+            waiting.pause(first.hostPid, "end");
+        }
+        killAll();
+    }
+
+    /// The kernel completes the exit of process 1 only when all others are gone, also those that ptrace holds.
+    void reapTracedThreads() {
+        processes.alive().forEach(LinuxProcess::reapThreads);
     }
 
     /// The launcher takes note of the end of an orphan, in real time. Until then a script that waits for a daemon would still find it.

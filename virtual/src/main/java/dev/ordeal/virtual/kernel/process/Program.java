@@ -8,6 +8,7 @@ import static dev.ordeal.virtual.kernel.abi.Errno.EMFILE;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_NONBLOCK;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGSTOP;
 
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
@@ -15,6 +16,7 @@ import dev.ordeal.virtual.kernel.fd.Console;
 import dev.ordeal.virtual.kernel.fd.FdTable;
 import dev.ordeal.virtual.kernel.fd.FileDescription;
 import dev.ordeal.virtual.kernel.fd.Stdin;
+import dev.ordeal.virtual.kernel.fd.Terminal;
 import dev.ordeal.virtual.kernel.host.Launcher;
 import dev.ordeal.virtual.kernel.host.SeccompNotifier;
 import dev.ordeal.virtual.world.Attachments;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// A program with all processes that it starts, as the handlers of its system calls see it.
 @SuppressWarnings("this-escape") // Its parts only keep the reference.
@@ -47,6 +50,7 @@ public abstract class Program extends Node {
             Path directory,
             Paths paths,
             Equipment equipment,
+            @Nullable ContainerOptions container,
             String seccompFilter) {}
 
     /// What each machine has.
@@ -59,6 +63,10 @@ public abstract class Program extends Node {
     private final Console output;
     private final Console errors;
     public final Equipment equipment;
+
+    /// Null unless it is the entry point of a container.
+    final @Nullable ContainerOptions container;
+
     final SharedClock sharedClock = new SharedClock(this);
     public final Signals signals;
     public final Paths paths;
@@ -89,7 +97,10 @@ public abstract class Program extends Node {
         super(world.net.host(name), world.newRandom());
         this.world = world;
         this.stderr = stderr;
-        output = new Console(stdout);
+        container = launch.container;
+        output =
+                new Console(
+                        hasTerminal() ? line -> stdout.accept(Terminal.plainText(line)) : stdout);
         errors = new Console(stderr);
         equipment = launch.equipment;
         signals = new Signals(this);
@@ -111,11 +122,24 @@ public abstract class Program extends Node {
     /// Gives the first process its standard streams, and its first turn.
     protected final void begin() {
         FdTable descriptors = new FdTable();
-        descriptors.put(0, input, false);
-        descriptors.put(1, output, false);
-        descriptors.put(2, errors, false);
+        if (hasTerminal()) {
+            Terminal terminal = new Terminal(input, output);
+            for (int fd = 0; fd <= 2; fd++) {
+                terminal.share();
+                descriptors.put(fd, terminal, false);
+            }
+            terminal.release();
+        } else {
+            descriptors.put(0, input, false);
+            descriptors.put(1, output, false);
+            descriptors.put(2, errors, false);
+        }
         lifecycle.begin(descriptors);
         machine.add(this);
+    }
+
+    private boolean hasTerminal() {
+        return container != null && container.tty();
     }
 
     /// Decides about the call that a thread has made.
@@ -140,6 +164,9 @@ public abstract class Program extends Node {
                                 "-p",
                                 Integer.toString(100 + random.nextInt(30_000))));
         arguments.addAll(List.of("-f", launch.seccompFilter));
+        if (container != null && !container.init()) {
+            arguments.addAll(List.of("-i", "0"));
+        }
         arguments.addAll(paths.binds());
         arguments.addAll(List.of("-d", launch.directory.toString(), "--"));
         arguments.addAll(launch.command);
@@ -286,7 +313,20 @@ public abstract class Program extends Node {
 
     /// What its standard output and error have got since their last line breaks.
     public List<String> unfinishedLines() {
-        return List.of(output.unfinishedLine(), errors.unfinishedLine());
+        String line = output.unfinishedLine();
+        return List.of(hasTerminal() ? Terminal.plainText(line) : line, errors.unfinishedLine());
+    }
+
+    /// Sends a signal to the process that was started, as `docker kill --signal` does.
+    public void signal(int signal) {
+        after(
+                0,
+                () -> {
+                    LinuxProcess first = lifecycle.firstProcess();
+                    if (signal != SIGSTOP && !Signals.wouldStop(first, signal)) {
+                        signals.send(first, signal);
+                    }
+                });
     }
 
     /// Writes to the standard input of the program.
@@ -294,9 +334,11 @@ public abstract class Program extends Node {
         input.add(bytes);
     }
 
-    /// The program reads the end of its standard input.
+    /// The program reads the end of its standard input, unless its container keeps that open.
     public void endInput() {
-        input.end();
+        if (container == null || !(container.stdinOpen() || container.tty())) {
+            input.end();
+        }
     }
 
     /// Collects its standard output as it is, in place of lines.

@@ -6,6 +6,8 @@ import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTNOHAND;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BLOCKED;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGCHLD;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGURG;
 
 import dev.ordeal.virtual.kernel.abi.Result;
@@ -65,10 +67,23 @@ public final class SignalCalls {
     }
 
     public Result kill(LinuxThread thread, int pid, int sig) {
+        if (pid == 1 && isForwardedByInit(sig)) {
+            program.signal(sig);
+            return OK;
+        }
         if (wouldStop(thread, pid, sig)) {
             return thread.refuse("signal " + sig + " would stop a process", EPERM);
         }
         return endReceivers(thread, pid, sig) ? OK : sendByKernel(thread);
+    }
+
+    /// Docker's init passes on the signals that it can handle, except `SIGCHLD`.
+    private boolean isForwardedByInit(int signal) {
+        return program.container != null
+                && program.container.init()
+                && SignalState.bit(signal) != 0
+                && signal != SIGKILL
+                && signal != SIGCHLD;
     }
 
     public Result tkill(LinuxThread thread, int tid, int sig) {
@@ -132,15 +147,19 @@ public final class SignalCalls {
 
     /// Whether a signal ends a process: nobody handles it, and some thread lets it in.
     private static boolean isFatal(LinuxProcess process, int signal) {
-        return process.threads.values().stream()
-                .anyMatch(each -> SignalState.of(process.hostPid, each.hostTid).isFatal(signal));
+        return !process.isInit()
+                && process.threads.values().stream()
+                        .anyMatch(each ->
+                                SignalState.of(process.hostPid, each.hostTid).isFatal(signal));
     }
 
     private static boolean isMeant(LinuxProcess by, LinuxProcess candidate, int to) {
         if (to > 0) {
             return candidate.pid == to || candidate.thread(to) != null;
         }
-        return to == -1 ? candidate != by : candidate.pgid() == (to == 0 ? by.pgid() : -to);
+        return to == -1
+                ? candidate != by && !candidate.isInit()
+                : candidate.pgid() == (to == 0 ? by.pgid() : -to);
     }
 
     private static SignalState state(LinuxThread thread) {

@@ -25,6 +25,7 @@ public final class Signals {
     /// The next call of a stopped process would never come, and the whole run would wait for it.
     static boolean wouldStop(LinuxProcess process, int signal) {
         return SignalState.canStop(signal)
+                && !process.isInit()
                 && SignalState.of(process.hostPid, process.hostPid).isStoppedBy(signal);
     }
 
