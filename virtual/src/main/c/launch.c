@@ -1,13 +1,13 @@
 // Starts a program on a simulated machine: in namespaces of its own, with all of the real file system read-only, and with a filter
 // that hands its system calls to a supervisor. It uses no library, so that it is small and runs on any Linux.
 //
-//   launch -s NUMBER -e NUMBER -f FILTER -h NAME -a ADDRESS -p NUMBER -i 0|1 -R ROOT -b SOURCE TARGET … -r SOURCE TARGET … -d DIRECTORY -- PROGRAM ARGUMENTS
+//   launch -s NUMBER -e NUMBER -f FILTER -h NAME -a ADDRESS … -p NUMBER -i 0|1 -R ROOT -b SOURCE TARGET … -r SOURCE TARGET … -d DIRECTORY -- PROGRAM ARGUMENTS
 //
 //   -s  the process of the supervisor, which starts this one: when it ends, everything here does
 //   -e  the descriptor that becomes the standard output and error
 //   -f  the seccomp filter: an array of struct sock_filter, in hexadecimal
 //   -h  the name of the machine
-//   -a  its network address, a number of 32 bits in decimal
+//   -a  an address of the machine, in hexadecimal: its 4 or 16 bytes, and one for the length of the prefix. The first is of IPv4
 //   -p  the process number after which the next ones are given
 //   -i  0: the program itself is process 1, as in a container; by default it is the child of an init that reaps orphans
 //   -R  the files of an image, which take the place of the real file system; the program is root there, with few capabilities
@@ -53,6 +53,7 @@
 #define SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV (1UL << 5)
 #endif
 #define MOUNTS 512
+#define ADDRESSES 64
 
 // --- The kernel ---
 
@@ -144,6 +145,16 @@ static long number(const char *text) {
   long value = 0;
   while (*text >= '0' && *text <= '9') value = value * 10 + *text++ - '0';
   return value;
+}
+
+static int hex_digit(char digit) { return digit <= '9' ? digit - '0' : digit - 'a' + 10; }
+
+// Returns the number of bytes.
+static size_t unhex(const char *hex, void *to, size_t room) {
+  size_t size = length(hex) / 2;
+  if (size > room) misuse("the filter or an address is too long");
+  for (size_t i = 0; i < size; i++) ((char *)to)[i] = (char)(hex_digit(hex[2 * i]) << 4 | hex_digit(hex[2 * i + 1]));
+  return size;
 }
 
 static long put(const char *file, const char *text) {
@@ -281,6 +292,9 @@ static int mount_overlay(const char *directory) {
 
 // --- The network: an interface with the machine's addresses, and nothing behind it ---
 
+// The length of the prefix follows the `size` bytes of the address.
+struct address { union { uint32_t ipv4; unsigned char bytes[17]; }; size_t size; };
+
 struct request { struct nlmsghdr head; char rest[256]; };
 
 static void *more(struct request *to, size_t size) {
@@ -357,9 +371,8 @@ static void raise_interface(long socket, int index, uint32_t address, int bits) 
   ask(socket, &own);
 }
 
-// The address of IPv6 ends as that of IPv4: fd10::2 beside 10.0.0.2. The interface sends nothing because of it
-// (no ARP, no address of the link), so that its counters are the same in each run.
-static void add_ipv6(long socket, int index, uint32_t address) {
+// The interface sends nothing because of it (no ARP, no address of the link), so that its counters are the same in each run.
+static void add_ipv6(long socket, int index, const struct address *address) {
   struct request silent, own;
   begin(&silent, RTM_NEWLINK, 0);
   struct ifinfomsg *link = more(&silent, sizeof *link);
@@ -368,13 +381,12 @@ static void add_ipv6(long socket, int index, uint32_t address) {
   ask(socket, &silent);
   sysctl("/proc/sys/net/ipv6/conf/eth0/addr_gen_mode", "1");
   sysctl("/proc/sys/net/ipv6/conf/eth0/disable_ipv6", "0");
-  unsigned char bytes[16] = {0xfd, 0x10, [14] = (unsigned char)(address >> 8), (unsigned char)address};
   begin(&own, RTM_NEWADDR, NLM_F_CREATE);
   struct ifaddrmsg *at = more(&own, sizeof *at);
   at->ifa_family = 10; // AF_INET6
-  at->ifa_prefixlen = 64;
+  at->ifa_prefixlen = address->bytes[16];
   at->ifa_index = (unsigned)index;
-  attribute(&own, IFA_ADDRESS, bytes, sizeof bytes);
+  attribute(&own, IFA_ADDRESS, address->bytes, 16);
   if (!ask(socket, &own)) return;
   own.head.nlmsg_type = RTM_GETADDR;
   await_answer(socket, &own, offsetof(struct ifaddrmsg, ifa_flags), IFA_F_TENTATIVE, 0);
@@ -382,12 +394,12 @@ static void add_ipv6(long socket, int index, uint32_t address) {
 }
 
 // A pair of which both ends are here. Where the kernel has no such pairs, the machine has only its loopback interface.
-static void network(uint32_t address) {
+static void network(const struct address *addresses) {
   // The loopback interface has `::1`, as on most machines, and the others get no addresses of IPv6 by themselves.
   sysctl("/proc/sys/net/ipv6/conf/default/disable_ipv6", "1");
   sysctl("/proc/sys/net/ipv6/conf/lo/disable_ipv6", "0");
   long socket = must("set up the network", socket, 16 /* AF_NETLINK */, 3 /* SOCK_RAW */ | O_CLOEXEC, NETLINK_ROUTE);
-  uint32_t loopback = 127 | 1u << 24, wire = __builtin_bswap32(address);
+  uint32_t loopback = 127 | 1u << 24, wire = addresses->ipv4;
   raise_interface(socket, 1, loopback, 8);
   unsigned char mac[6] = {2, 0, (unsigned char)wire, (unsigned char)(wire >> 8), (unsigned char)(wire >> 16), (unsigned char)(wire >> 24)};
   unsigned char other[6] = {6, 0, mac[2], mac[3], mac[4], mac[5]};
@@ -410,23 +422,20 @@ static void network(uint32_t address) {
   info->rta_len = (unsigned short)(end - (char *)info);
   if (ask(socket, &pair)) {
     raise_interface(socket, 3, 0, 0);
-    raise_interface(socket, 2, wire, 8);
+    for (const struct address *each = addresses; each->size; each++)
+      if (each->size == 4) raise_interface(socket, 2, each->ipv4, each->bytes[4]);
     await_running(socket, 2);
     await_running(socket, 3);
-    add_ipv6(socket, 2, address);
+    for (const struct address *each = addresses; each->size; each++)
+      if (each->size == 16) add_ipv6(socket, 2, each);
   }
   must("close a socket", close, socket);
 }
 
 // --- The filter ---
 
-static int hex_digit(char digit) { return digit <= '9' ? digit - '0' : digit - 'a' + 10; }
-
 static void install_filter(const char *hex) {
-  static struct sock_filter code[512];
-  size_t size = length(hex) / 2;
-  if (size > sizeof code) misuse("the filter is too long");
-  for (size_t i = 0; i < size; i++) ((char *)code)[i] = (char)(hex_digit(hex[2 * i]) << 4 | hex_digit(hex[2 * i + 1]));
+  static struct sock_filter code[512];  size_t size = unhex(hex, code, sizeof code);
   struct sock_fprog program = {(unsigned short)(size / sizeof *code), code};
   must("keep the program from more rights", prctl, PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
   must("intercept system calls", seccomp, SECCOMP_SET_MODE_FILTER,
@@ -544,7 +553,8 @@ static void run(char **program, char **environment) {
 static int start(int count, char **arguments) {
   char **environment = arguments + count + 1;
   const char *host = "node", *directory = "/", *last_process = 0, *filter = "", *root = 0;
-  uint32_t address = 0;
+  static struct address addresses[ADDRESSES + 1]; // The list ends with an empty one.
+  struct address *address = addresses;
   long supervisor = 0, output = 2, has_init = 1;
   const char *overlays = 0, *overlay = 0;
   long holder = 0, is_writable = 0;
@@ -557,7 +567,11 @@ static int start(int count, char **arguments) {
       case 'e': output = number(value); break;
       case 'f': filter = value; break;
       case 'h': host = value; break;
-      case 'a': address = (uint32_t)number(value); break;
+      case 'a':
+        if (address == addresses + ADDRESSES) misuse("a machine cannot have so many addresses");
+        address->size = unhex(value, address->bytes, sizeof address->bytes) - 1;
+        address++;
+        break;
       case 'p': last_process = value; break;
       case 'i': has_init = number(value); break;
       case 'd': directory = value; break;
@@ -603,7 +617,7 @@ static int start(int count, char **arguments) {
   }
   mounts(root, is_writable, directory, binds, bound);
   must("name the machine", sethostname, host, length(host));
-  network(address);
+  network(addresses);
   // What programs ask sockets about their machine's interfaces, the kernel answers for the network in which a socket was made.
   must("make a socket", socket, 2 /* AF_INET */, 2 /* SOCK_DGRAM */ | O_CLOEXEC, 0);
   must_at("enter ", directory, chdir, directory);

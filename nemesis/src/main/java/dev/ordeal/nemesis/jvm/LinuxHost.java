@@ -25,12 +25,15 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /// Runs programs of any kind as nodes, each on a simulated machine with an address, a disk and a clock of its own.
 final class LinuxHost extends VirtualHost {
     private final ImageMachines images = new ImageMachines(spec, this);
 
     private final Supervisor supervisor = new LinuxSupervisor();
+    private final Map<NodeId, ContainerNetwork> networks = new ConcurrentSkipListMap<>();
+    private final OutsideNames outsideNames = new OutsideNames();
     private final SequencedSet<NodeId> startOrder = new LinkedHashSet<>();
 
     LinuxHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
@@ -97,6 +100,7 @@ final class LinuxHost extends VirtualHost {
         Volumes image = images.volumesOf(node.name());
         if (image != null) {
             machine.runs(image);
+            machine.joins(networks.computeIfAbsent(node, this::newNetwork));
             return machine;
         }
         for (NodeId other : published.keySet()) {
@@ -105,6 +109,21 @@ final class LinuxHost extends VirtualHost {
             }
         }
         return machine;
+    }
+
+    private ContainerNetwork newNetwork(NodeId machine) {
+        return new ContainerNetwork(
+                (FromImages) spec.system(),
+                machine,
+                name -> {
+                    Program running = started.get(machine);
+                    if (outsideNames.add(machine.name(), name) && running != null) {
+                        running.prints(
+                                "ordeal: "
+                                        + name
+                                        + " does not resolve: it is no service, and there is no outside network");
+                    }
+                });
     }
 
     @Override
@@ -160,6 +179,7 @@ final class LinuxHost extends VirtualHost {
             stopContainers(system);
         }
         super.close();
+        outsideNames.write(spec.directory());
         if (!started.isEmpty()) {
             writeUsedFiles();
         }

@@ -88,6 +88,9 @@ final class Machine {
     /// Null: its programs are no entry points.
     private @Nullable ContainerOptions container;
 
+    /// Null: `/etc/hosts` has all machines.
+    private @Nullable ContainerNetwork network;
+
     /// @param folder where its programs may write
     /// @param view where they find that folder
     /// @param beside where the machine keeps what it has beside that
@@ -114,6 +117,10 @@ final class Machine {
         container =
                 new ContainerOptions(entryPoint.init(), entryPoint.stdinOpen(), entryPoint.tty());
         return this;
+    }
+
+    void joins(ContainerNetwork network) {
+        this.network = network;
     }
 
     /// Does something with real files, while the simulation stands still.
@@ -181,15 +188,28 @@ final class Machine {
             Files.createDirectories(beside.resolve(each));
         }
         SysFs.write(beside, world.net.host(name));
-        String hosts = world.net.hosts().stream().map(Machine::names).collect(Collectors.joining());
-        Files.writeString(beside.resolve("hosts"), LOOPBACKS + hosts);
-        Files.writeString(beside.resolve("hostname"), name + "\n");
-        Files.writeString(beside.resolve("resolv.conf"), "");
+        // An entry point may have changed these files, so a command beside it leaves them alone.
+        if (network == null || container != null || !Files.exists(beside.resolve("hosts"))) {
+            writeNetworkFiles(world);
+        }
         Files.writeString(beside.resolve("meminfo"), MEMORY);
         Files.writeString(
                 beside.resolve("cpuinfo"),
                 Architecture.CURRENT == Architecture.ARM64 ? ARM_PROCESSOR : PROCESSOR);
         Files.writeString(beside.resolve("loadavg"), "0.00 0.00 0.00 1/100 100\n");
+    }
+
+    private void writeNetworkFiles(World world) throws IOException {
+        String hosts =
+                network != null
+                        ? network.hosts()
+                        : world.net.hosts().stream()
+                                .map(Machine::names)
+                                .collect(Collectors.joining());
+        Files.writeString(beside.resolve("hosts"), LOOPBACKS + hosts);
+        Files.writeString(beside.resolve("hostname"), world.net.host(name).hostname() + "\n");
+        Files.writeString(
+                beside.resolve("resolv.conf"), network == null ? "" : ContainerNetwork.RESOLV_CONF);
     }
 
     /// The name of a machine means its address of IPv4 alone, so that only programs that ask for IPv6 use it.

@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ClockReading;
+import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -50,6 +51,9 @@ abstract class VirtualHost extends PublishedHost<Program> {
     VirtualHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
         super(spec);
         this.addresses = addresses;
+        if (spec.system() instanceof FromImages system && ProgramWithStreams.isNeeded()) {
+            ContainerNetwork.fixAddresses(system, simulation().world.net);
+        }
         spec.ids().forEach(this::place);
     }
 

@@ -4,7 +4,9 @@ import dev.ordeal.nemesis.NodeId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// A system whose nodes run from container images in virtual time, without an engine. A [Launch] is of the image then: its command is
@@ -23,6 +25,11 @@ public interface FromImages {
     /// That of a node or a job.
     default EntryPoint entryPoint(NodeId machine) {
         return EntryPoint.DEFAULT;
+    }
+
+    /// Those of nodes and jobs. A machine that is missing has its own name, and any address.
+    default SortedMap<NodeId, NetworkSettings> networkSettings() {
+        return new TreeMap<>();
     }
 
     /// Host names of a node, beside its own and that of its service.

@@ -1,6 +1,7 @@
 package dev.ordeal.systems.compose;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.NetworkSettings;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.systems.compose.ComposeService.Condition;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -36,6 +38,7 @@ public final class ComposeFile {
     private final ProjectLoader loader;
     private final Map<NodeId, ComposeService> machines = new LinkedHashMap<>();
     private final Set<String> written;
+    private final SortedMap<NodeId, NetworkSettings> networkSettings;
 
     /// @param files each overrides those before it
     /// @param users the user's variables, which go before those of `.env`
@@ -67,6 +70,7 @@ public final class ComposeFile {
         services.values().removeIf(service -> service.count == 0);
         services.values().forEach(this::link);
         nameMachines();
+        networkSettings = ComposeNetworks.read(file.get("networks"), machines);
         services.values().forEach(this::noteSharing);
     }
 
@@ -106,14 +110,17 @@ public final class ComposeFile {
     /// All nodes are in one network.
     private void noteSharing(ComposeService service) {
         if (services.values().stream()
-                .anyMatch(other -> Collections.disjoint(networks(service), networks(other)))) {
+                .anyMatch(other ->
+                        Collections.disjoint(
+                                ComposeNetworks.namesOf(service),
+                                ComposeNetworks.namesOf(other)))) {
             service.ignored.add("separate networks");
         }
     }
 
-    private static List<String> networks(ComposeService service) {
-        List<String> names = service.keys.get("networks").names();
-        return names.isEmpty() ? List.of("default") : names;
+    /// Those of nodes and jobs.
+    public SortedMap<NodeId, NetworkSettings> networkSettings() {
+        return Collections.unmodifiableSortedMap(networkSettings);
     }
 
     /// All that were read, also through `include` and `extends`.

@@ -43,6 +43,7 @@ public final class ComposeService {
                     "profiles",
                     "container_name",
                     "hostname",
+                    "extra_hosts",
                     "init",
                     "stop_signal",
                     "stop_grace_period",
@@ -92,6 +93,9 @@ public final class ComposeService {
     final String user;
     final ServiceProcess process;
 
+    /// Empty: the name of its node.
+    final String hostname;
+
     /// As an image has it.
     final List<String> healthcheck;
 
@@ -108,6 +112,7 @@ public final class ComposeService {
         this.name = name;
         keys = file.get("services").get(name);
         count = count();
+        hostname = keys.get("hostname").text();
         process = new ServiceProcess(keys);
         ports = ports();
         image = new ImageSource(keys.get("image").text(), name, build());
@@ -225,7 +230,7 @@ public final class ComposeService {
         for (String name : keys.get("networks").names()) {
             Value network = keys.get("networks").option(name);
             aliases.addAll(network.get("aliases").texts());
-            ignoreOthers(network, "", Set.of("aliases"));
+            ignoreOthers(network, "", Set.of("aliases", "ipv4_address", "ipv6_address"));
         }
     }
 
@@ -234,9 +239,6 @@ public final class ComposeService {
         ignoreOthers(keys.get("deploy"), "deploy.", Set.of("replicas", "mode"));
         if (!keys.get("restart").textOr("no").equals("no")) {
             ignored.add("restart");
-        }
-        if (!keys.get("hostname").textOr(name).equals(name)) {
-            ignored.add("hostname, which is only an alias");
         }
     }
 

@@ -108,7 +108,7 @@ public final class ServiceImage {
     }
 
     /// A service with an entry point of its own does not get the image's command.
-    public Launch launch(String hostname) {
+    public Launch launch(String machine) {
         ImageConfig.Start start = config().start();
         List<String> command =
                 new ArrayList<>(Objects.requireNonNullElse(service.entrypoint, start.entrypoint()));
@@ -123,7 +123,13 @@ public final class ServiceImage {
         }
         SortedMap<String, String> environment =
                 new TreeMap<>(
-                        Map.of("PATH", USUAL_PATH, "HOME", user().home(), "HOSTNAME", hostname));
+                        Map.of(
+                                "PATH",
+                                USUAL_PATH,
+                                "HOME",
+                                user().home(),
+                                "HOSTNAME",
+                                service.hostname.isEmpty() ? machine : service.hostname));
         if (service.process.tty) {
             environment.put("TERM", "xterm");
         }

@@ -81,7 +81,7 @@ public final class Images {
     }
 
     private String name(ImageSource source, List<MountPoint> mountPoints) {
-        return List.of(source, archives, mountPoints).toString();
+        return List.of(UnpackedImage.FORMAT, source, archives, mountPoints).toString();
     }
 
     private Optional<String> saved(ImageSource source, Consumer<String> notes) throws IOException {

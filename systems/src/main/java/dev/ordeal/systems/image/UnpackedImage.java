@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// An image as a directory that can be the root of a node. A read-only root cannot get mount points later, so it is made for certain ones.
 public record UnpackedImage(Path root, Index index) {
     /// Part of its key in the cache, so that an index of another version is not read.
-    static final int FORMAT = 2;
+    static final int FORMAT = 3;
 
     /// What is known of it beside its files.
     ///

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.EntryPoint;
 import dev.ordeal.nemesis.system.FromImages;
+import dev.ordeal.nemesis.system.NetworkSettings;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.systems.compose.ComposeService;
 import dev.ordeal.systems.compose.ServiceImage;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 
@@ -40,6 +42,11 @@ class ImageSystem extends YamlSystem implements FromImages {
     @Override
     public EntryPoint entryPoint(NodeId machine) {
         return composed.image(composed.file.serviceOn(machine)).entryPoint();
+    }
+
+    @Override
+    public SortedMap<NodeId, NetworkSettings> networkSettings() {
+        return composed.file.networkSettings();
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.EntryPoint;
 import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.nemesis.system.NetworkSettings;
 import dev.ordeal.systems.fetch.Fetched;
 import dev.ordeal.systems.image.Images;
 import dev.ordeal.systems.image.TestImage;
@@ -98,6 +99,61 @@ final class ComposeFileTest {
     void anUnknownStopSignalIsAProblem() {
         assertThatThrownBy(() -> read("services: {web: {image: app, stop_signal: SIGEND}}"))
                 .hasMessageContaining("stop_signal: this must be a signal");
+    }
+
+    @Test
+    void containersGetTheirFixedAddressesOrFreeOnesOfTheSubnet() throws IOException {
+        ComposeFile file =
+                read(
+                        """
+                        services:
+                          api: {image: app, scale: 2, networks: [inner]}
+                          db:
+                            image: app
+                            hostname: primary
+                            extra_hosts: ["old:192.0.2.9", "six=[::1]", "mine:host-gateway"]
+                            networks: {inner: {ipv4_address: 192.0.2.3}, outer: {ipv6_address: "fd00::5"}}
+                        networks:
+                          inner: {ipam: {config: [{subnet: 192.0.2.0/25}]}}
+                          outer: {external: true}
+                        """);
+
+        assertThat(file.networkSettings().values())
+                .map(each ->
+                        each.hostname()
+                                + each.addresses().stream()
+                                        .map(at ->
+                                                at.address().getHostAddress()
+                                                        + "/"
+                                                        + at.prefixLength())
+                                        .toList())
+                .containsExactlyInAnyOrder(
+                        "api-1[192.0.2.2/25]",
+                        "api-2[192.0.2.4/25]",
+                        "primary[192.0.2.3/25, fd00:0:0:0:0:0:0:5/64]");
+        assertThat(file.networkSettings().values())
+                .flatMap(NetworkSettings::extraHosts)
+                .containsExactly("192.0.2.9\told", "::1\tsix");
+        assertThat(file.notHonoured().orElseThrow())
+                .endsWith("file: extra_hosts mine:host-gateway (db)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 192.0.2.256, 192.0.2.0/24, must be an address",
+        "1, 192.0.2.200, 192.0.2.0/25, no subnet of this network contains",
+        "2, 192.0.2.5, 192.0.2.0/24, another container has",
+        "1, 192.0.2.5, 192.0.2.0/33, must be a subnet"
+    })
+    void anImpossibleAddressIsAProblem(int scale, String address, String subnet, String problem) {
+        String text =
+                """
+                services: {web: {image: app, scale: %s, networks: {inner: {ipv4_address: %s}}}}
+                networks: {inner: {ipam: {config: [{subnet: %s}]}}}
+                """
+                        .formatted(scale, address, subnet);
+
+        assertThatThrownBy(() -> read(text)).hasMessageContaining(problem);
     }
 
     @Test

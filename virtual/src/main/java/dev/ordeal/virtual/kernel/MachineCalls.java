@@ -59,7 +59,7 @@ final class MachineCalls {
     }
 
     public Result uname(LinuxThread thread, long buf) {
-        thread.memory().put(buf, ProcFs.utsname(program.name));
+        thread.memory().put(buf, ProcFs.utsname(program.host.hostname()));
         return OK;
     }
 

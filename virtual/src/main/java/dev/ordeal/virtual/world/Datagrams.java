@@ -163,6 +163,18 @@ public final class Datagrams {
             Host there,
             InetSocketAddress to,
             @Nullable Message message) {
+        if (there.resolver != null && to.equals(Resolver.ADDRESS)) {
+            there.resolver
+                    .answerDatagram(bytes)
+                    .ifPresent(answer ->
+                            arrives(
+                                    new Packet(
+                                            answer,
+                                            to,
+                                            from.getAddress(),
+                                            there.clock.wallNanos())));
+            return;
+        }
         Packet packet = new Packet(bytes, from, to.getAddress(), there.clock.wallNanos());
         boolean many = isForMany(to);
         boolean known = false;

@@ -5,8 +5,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A machine: its name, its addresses, its disk and its clocks. Processes that follow each other on it share them.
@@ -22,14 +23,22 @@ public final class Host {
 
     static final InetAddress BROADCAST = address(null, 255, 255, 255, 255);
 
+    private static final int HOST_NAME_MAX = 64;
+
     public final String name;
 
     /// Further names, which other machines may have too.
     public final List<String> aliases = new ArrayList<>();
 
+    private String hostname;
+
+    /// Those that the user has chosen, or else one of each family. Those of IPv4 come first.
+    public final List<HostAddress> addresses;
+
+    /// Its first address of IPv4.
     public final InetAddress address;
 
-    /// Its address of IPv6, which ends as the other one: `fd10::2` beside `10.0.0.2`.
+    /// Its first address of IPv6. By default it ends as the other one: `fd10::2` beside `10.0.0.2`.
     public final InetAddress address6;
 
     public final Disk disk;
@@ -37,16 +46,45 @@ public final class Host {
     public final TimeWait timeWait;
     public final Attachments attachments = new Attachments();
 
-    Host(String name, int number, MachineClock clock, Disk disk) {
+    /// Null unless it is a container.
+    @Nullable Resolver resolver;
+
+    /// @param fixed the addresses that the user has chosen, for all machines by their names
+    Host(
+            String name,
+            int number,
+            Map<String, List<HostAddress>> fixed,
+            MachineClock clock,
+            Disk disk) {
         this.name = name;
         this.clock = clock;
         timeWait = new TimeWait(clock);
         this.disk = disk;
-        address = address(name, 10, 0, number >> 8, number);
+        hostname = name;
         byte[] bytes = lastOf16(number);
         bytes[0] = (byte) 0xfd;
         bytes[1] = 0x10;
-        address6 = named(name, bytes);
+        List<HostAddress> ipv4 = fixedOrFree(fixed, address(name, 10, 0, number >> 8, number), 8);
+        List<HostAddress> ipv6 = fixedOrFree(fixed, named(name, bytes), 64);
+        addresses = Stream.concat(ipv4.stream(), ipv6.stream()).toList();
+        address = ipv4.getFirst().address();
+        address6 = ipv6.getFirst().address();
+    }
+
+    /// Its fixed addresses of one family, or else the default one. If another machine has that, 10.0.0.2 becomes 10.1.0.2.
+    private List<HostAddress> fixedOrFree(
+            Map<String, List<HostAddress>> fixed, InetAddress byDefault, int prefixLength) {
+        List<HostAddress> own =
+                fixed.getOrDefault(name, List.of()).stream()
+                        .filter(each -> each.isIpv6() == isIpv6(byDefault))
+                        .toList();
+        List<InetAddress> taken =
+                fixed.values().stream().flatMap(List::stream).map(HostAddress::address).toList();
+        byte[] bytes = byDefault.getAddress();
+        while (taken.contains(named(name, bytes))) {
+            bytes[bytes.length - 3]++;
+        }
+        return own.isEmpty() ? List.of(new HostAddress(named(name, bytes), prefixLength)) : own;
     }
 
     private static InetAddress address(@Nullable String name, int a, int b, int c, int d) {
@@ -68,6 +106,15 @@ public final class Host {
         }
     }
 
+    /// What `uname` says: by default its name, as far as Linux has room for it.
+    public String hostname() {
+        return hostname.substring(0, Math.min(hostname.length(), HOST_NAME_MAX));
+    }
+
+    public void setHostname(String hostname) {
+        this.hostname = hostname;
+    }
+
     /// Whether packets to this address stay on this machine.
     public boolean has(InetAddress wanted) {
         return wanted.isLoopbackAddress() || wanted.isAnyLocalAddress() || isAt(wanted);
@@ -79,14 +126,19 @@ public final class Host {
 
     /// Whether other machines reach it at this address.
     boolean isAt(InetAddress wanted) {
-        return wanted.equals(address) || wanted.equals(address6);
+        for (HostAddress each : addresses) {
+            if (each.address().equals(wanted)) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    /// Whether it has a route to an address. Of IPv6 it has only the network of the machines.
+    /// Whether it has a route to an address. Of IPv6 it has only its own subnets.
     boolean hasRoute(InetAddress to) {
         return !isIpv6(to)
                 || has(to)
-                || Arrays.equals(to.getAddress(), 0, 8, address6.getAddress(), 0, 8);
+                || addresses.stream().anyMatch(each -> each.sharesSubnetWith(to));
     }
 
     public static boolean isIpv6(InetAddress address) {
@@ -107,9 +159,20 @@ public final class Host {
     /// The address from which a socket of this machine sends if its program has not chosen one.
     public InetAddress source(InetAddress to) {
         if (isIpv6(to)) {
-            return to.isLoopbackAddress() || to.isAnyLocalAddress() ? LOOPBACK_6 : address6;
+            return to.isLoopbackAddress() || to.isAnyLocalAddress()
+                    ? LOOPBACK_6
+                    : inSubnetOf(to, address6);
         }
-        return to.isLoopbackAddress() ? LOOPBACK : address;
+        return to.isLoopbackAddress() ? LOOPBACK : inSubnetOf(to, address);
+    }
+
+    private InetAddress inSubnetOf(InetAddress other, InetAddress otherwise) {
+        for (HostAddress each : addresses) {
+            if (each.sharesSubnetWith(other)) {
+                return each.address();
+            }
+        }
+        return otherwise;
     }
 
     @Override

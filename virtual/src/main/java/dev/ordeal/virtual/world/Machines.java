@@ -30,6 +30,9 @@ final class Machines {
     /// Who has ever opened a port.
     private final Map<Integer, List<Host>> owners = new HashMap<>();
 
+    /// The addresses that the user has chosen, by machine.
+    final Map<String, List<HostAddress>> fixed = new TreeMap<>();
+
     private int ports;
 
     Machines(Scheduler scheduler, long seed) {
@@ -44,7 +47,7 @@ final class Machines {
     private Host newHost(String name) {
         MachineClock clock = new MachineClock(scheduler::nanos);
         Disk disk = new Disk(scheduler::nanos, seed ^ name.hashCode());
-        return new Host(name, hosts.size(), clock, disk);
+        return new Host(name, hosts.size(), fixed, clock, disk);
     }
 
     /// What the name means to the node that asks. No real name server is ever asked.
@@ -85,6 +88,9 @@ final class Machines {
     @Nullable Host target(Host from, InetSocketAddress to) {
         if (!from.has(to.getAddress())) {
             return at(to.getAddress());
+        }
+        if (from.resolver != null) {
+            return from;
         }
         List<Host> owner = owners.getOrDefault(to.getPort(), List.of());
         return to.getAddress().isLoopbackAddress() && owner.size() == 1 ? owner.getFirst() : from;

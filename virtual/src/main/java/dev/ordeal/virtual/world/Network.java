@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// The simulated network. Every node is a machine with a name and addresses of its own, and links between machines can be cut and slowed.
 ///
 /// `localhost` is the node itself. A port that only one node of the cluster has ever listened on is also reached from the others at
-/// `localhost`, because many systems are tried out as processes of one machine.
+/// `localhost`, because many systems are tried out as processes of one machine. That does not hold for containers.
 public final class Network {
     private final Scheduler scheduler;
     private final Machines machines;
@@ -42,6 +43,18 @@ public final class Network {
     /// The machine with this name. It is there from the first time that somebody asks.
     public Host host(String name) {
         return machines.host(name);
+    }
+
+    /// Chooses the addresses of a machine. Call it for all machines before the first of them is [named][#host].
+    public void fixAddresses(String name, List<HostAddress> addresses) {
+        machines.fixed.put(name, List.copyOf(addresses));
+    }
+
+    /// Gives a machine the network of a container: a DNS server at 127.0.0.11, and a `localhost` that leads to no other machine.
+    ///
+    /// @param onUnknownName is called for each query for a name that no machine has
+    public void makeContainer(Host host, Consumer<String> onUnknownName) {
+        host.resolver = new Resolver(host, machines, onUnknownName);
     }
 
     /// What the name means to the node that asks. No real name server is ever asked.
@@ -218,7 +231,10 @@ public final class Network {
             return;
         }
         Link back = link(there, here);
-        Listener listener = listeners.of(there, end.remote, end.local.getPort());
+        Listener listener =
+                there.resolver != null && end.remote.equals(Resolver.ADDRESS)
+                        ? there.resolver.listener
+                        : listeners.of(there, end.remote, end.local.getPort());
         boolean isCut = link(here, there).isCut() || back.isCut();
         if (isCut || listener == null) {
             noteFailedAttempt(end, there, isCut ? Trouble.DROPPED : Trouble.REFUSED);

@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.jvm.ChangedFiles;
 import dev.ordeal.nemesis.jvm.FileNotes;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
+import dev.ordeal.nemesis.jvm.OutsideNames;
 import dev.ordeal.nemesis.sim.VirtualTime;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -338,6 +339,7 @@ public final class Session {
         Scenario possible = Objects.requireNonNull(adapted);
         List<String> sentences = new ArrayList<>(reservations(possible.spec()));
         DiskNotes.kind(possible).ifPresent(sentences::add);
+        OutsideNames.sentence(directory.nodes()).ifPresent(sentences::add);
         ChangedFiles.sentence(directory.nodes()).ifPresent(sentences::add);
         sentences.addAll(FileNotes.sentences(directory.nodes()));
         sentences.addAll(more);

@@ -22,6 +22,7 @@ import dev.ordeal.virtual.kernel.host.SeccompNotifier;
 import dev.ordeal.virtual.world.Attachments;
 import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Events;
+import dev.ordeal.virtual.world.HostAddress;
 import dev.ordeal.virtual.world.Network;
 import dev.ordeal.virtual.world.Node;
 import dev.ordeal.virtual.world.Timers;
@@ -32,6 +33,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -149,20 +151,15 @@ public abstract class Program extends Node {
     protected abstract boolean isStep(SystemCall call);
 
     private List<String> arguments(Launch launch) {
-        byte[] address = host.address.getAddress();
-        long number = 0;
-        for (byte each : address) {
-            number = (number << 8) | (each & 0xff);
+        List<String> arguments = new ArrayList<>(List.of("-h", host.hostname()));
+        for (HostAddress each : host.addresses) {
+            HexFormat hex = HexFormat.of();
+            arguments.add("-a");
+            arguments.add(
+                    hex.formatHex(each.address().getAddress())
+                            + hex.toHexDigits((byte) each.prefixLength()));
         }
-        List<String> arguments =
-                new ArrayList<>(
-                        List.of(
-                                "-h",
-                                name,
-                                "-a",
-                                Long.toString(number),
-                                "-p",
-                                Integer.toString(100 + random.nextInt(30_000))));
+        arguments.addAll(List.of("-p", Integer.toString(100 + random.nextInt(30_000))));
         arguments.addAll(List.of("-f", launch.seccompFilter));
         if (container != null && !container.init()) {
             arguments.addAll(List.of("-i", "0"));
