@@ -127,7 +127,8 @@ final class VolumeStore {
                 && (!isData || LIBRARIES.matcher(first.volume.target()).matches())) {
             return first.isOfImage()
                     ? first.by.inRoot(source)
-                    : overlays.ofDirectory(source, this::isHidden);
+                    : overlays.ofDirectory(
+                            source, new Overlays.Options(this::isHidden, isWritten(name)));
         }
         Use owner =
                 users.stream()
@@ -141,6 +142,11 @@ final class VolumeStore {
             Files.setAttribute(Files.createDirectory(copy), "unix:mode", 0755);
         }
         return copy;
+    }
+
+    private boolean isWritten(Path name) {
+        return uses.stream()
+                .anyMatch(use -> use.name.startsWith(name) && use.volume.kind() != Kind.READ_ONLY);
     }
 
     /// Commits and results would make each run another one.

@@ -126,11 +126,13 @@ record ServiceMount(
                 .normalize();
     }
 
-    /// Sockets, devices and the kernel's files lead out of the simulation.
+    /// Sockets, devices and the files of the kernel and the engine lead out of the simulation.
     private boolean isOfRealMachine() {
         return target.matches("/(proc|sys|dev)(/.*)?")
                 || (source != null
-                        && (source.toString().matches("/|/(proc|sys|dev(?!/shm/))(/.*)?|.*\\.sock")
+                        && (source.toString()
+                                        .matches(
+                                                "/|(/var)?/run|/(proc|sys|dev(?!/shm/)|var/lib/docker)(/.*)?|.*\\.sock")
                                 || (Files.exists(source)
                                         && !isFile()
                                         && !Files.isDirectory(source))));

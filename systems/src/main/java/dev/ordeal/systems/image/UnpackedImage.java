@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// An image as a directory that can be the root of a node. A read-only root cannot get mount points later, so it is made for certain ones.
+/// An image as a directory that can be the root of a node. It is made for certain mount points, whose links it resolves.
 public record UnpackedImage(Path root, Index index) {
     /// Part of its key in the cache, so that an index of another version is not read.
     static final int FORMAT = 3;

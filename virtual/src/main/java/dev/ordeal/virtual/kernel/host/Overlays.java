@@ -27,6 +27,11 @@ import org.jspecify.annotations.Nullable;
 /// A launcher holds the mounts in a namespace of their own, on a tmpfs that goes with it. The launchers of programs join that namespace.
 /// The supervisor cannot, and reaches the same files at the same paths through a link into `/proc`, so it must never resolve such a path.
 public final class Overlays implements Closeable {
+    /// What the view of a directory is like.
+    ///
+    /// @param isWritten false if the view only gets mount points
+    public record Options(Predicate<Path> isHidden, boolean isWritten) {}
+
     private final Launcher holder;
     private final IdMap users;
     private final IdMap groups;
@@ -61,15 +66,15 @@ public final class Overlays implements Closeable {
 
     /// A view of an unpacked image, all of whose files have one owner.
     public Path ofImage(Path root) throws IOException {
-        return add("images", root, file -> false, !canCopyUp(root, root));
+        return add("images", root, new Options(file -> false, true), !isOwn(root));
     }
 
     /// A view of any directory, without its sockets, pipes and devices.
-    public Path ofDirectory(Path directory, Predicate<Path> isHidden) throws IOException {
-        return add("directories", directory, isHidden, true);
+    public Path ofDirectory(Path directory, Options options) throws IOException {
+        return add("directories", directory, options, true);
     }
 
-    private Path add(String kind, Path source, Predicate<Path> isHidden, boolean inspects)
+    private Path add(String kind, Path source, Options options, boolean inspects)
             throws IOException {
         Path lower = source.toRealPath();
         Path layers = files.resolve(kind).resolve(Integer.toString(++count));
@@ -77,7 +82,7 @@ public final class Overlays implements Closeable {
         try {
             Path upper = makeLayers(layers, lower);
             if (inspects) {
-                fillUpper(lower, upper, isHidden);
+                fillUpper(lower, upper, options);
             }
             FileTrees.copyAttributes(lower, upper);
             Launcher.start(
@@ -87,7 +92,7 @@ public final class Overlays implements Closeable {
             mounted.put(merged, lower);
         } catch (HostException | IOException refused) {
             whyCopied = refused.getMessage();
-            FileTrees.copy(lower, merged, isHidden);
+            FileTrees.copy(lower, merged, options.isHidden);
         }
         return merged;
     }
@@ -120,21 +125,23 @@ public final class Overlays implements Closeable {
     }
 
     /// Hides files by whiteouts, and copies those that the kernel could not.
-    private void fillUpper(Path lower, Path upper, Predicate<Path> isHidden) throws IOException {
+    private void fillUpper(Path lower, Path upper, Options options) throws IOException {
         for (Path entry : FileTrees.entries(lower)) {
             Path above = upper.resolve(entry.getFileName());
-            if (isHidden.test(entry)
+            if (options.isHidden.test(entry)
                     || (boolean) Files.getAttribute(entry, "isOther", NOFOLLOW_LINKS)) {
                 Files.createDirectories(upper);
                 whiteOut(above);
-            } else if (!canCopyUp(entry, lower)) {
-                Files.createDirectories(upper);
-                FileTrees.copy(entry, above, isHidden);
-                if (Files.isDirectory(above, NOFOLLOW_LINKS)) {
-                    Files.setAttribute(above, "user:overlay.opaque", new byte[] {'y'});
+            } else if (!Files.isDirectory(entry, NOFOLLOW_LINKS)) {
+                if (options.isWritten && !isOwn(entry)) {
+                    Files.createDirectories(upper);
+                    FileTrees.copy(entry, above, options.isHidden);
                 }
-            } else if (Files.isDirectory(entry, NOFOLLOW_LINKS)) {
-                fillUpper(entry, above, isHidden);
+            } else if (isMountPoint(entry, lower)) {
+                FileTrees.copy(entry, above, options.isHidden);
+                Files.setAttribute(above, "user:overlay.opaque", new byte[] {'y'});
+            } else {
+                fillUpper(entry, isOwn(entry) ? above : Files.createDirectories(above), options);
             }
         }
         if (Files.exists(upper)) {
@@ -142,16 +149,19 @@ public final class Overlays implements Closeable {
         }
     }
 
-    /// An ordinary user's namespace has no ids for the files of others, and overlayfs does not look into another file system.
-    private boolean canCopyUp(Path file, Path parent) throws IOException {
-        Map<String, Object> status =
-                Files.readAttributes(file, "unix:uid,gid,dev,isDirectory", NOFOLLOW_LINKS);
-        return status.get("uid") instanceof Integer uid
+    /// An ordinary user's namespace has no ids for the files of others, so the kernel cannot copy those up.
+    private boolean isOwn(Path file) throws IOException {
+        Map<String, Object> owner = Files.readAttributes(file, "unix:uid,gid", NOFOLLOW_LINKS);
+        return owner.get("uid") instanceof Integer uid
                 && users.maps(uid)
-                && status.get("gid") instanceof Integer gid
-                && groups.maps(gid)
-                && (Boolean.FALSE.equals(status.get("isDirectory"))
-                        || Files.getAttribute(parent, "unix:dev").equals(status.get("dev")));
+                && owner.get("gid") instanceof Integer gid
+                && groups.maps(gid);
+    }
+
+    /// overlayfs does not look into another file system.
+    private static boolean isMountPoint(Path directory, Path parent) throws IOException {
+        return !Files.getAttribute(directory, "unix:dev")
+                .equals(Files.getAttribute(parent, "unix:dev"));
     }
 
     private static void whiteOut(Path path) {
