@@ -111,7 +111,7 @@ final class CallEvents {
         String path =
                 Linux.readlink(
                         "/proc/" + thread.process.hostPid + "/fd/" + (int) thread.arguments[0]);
-        return thread.process.program.paths.isOnDisk(path) ? ofPath(thread, verb, path) : null;
+        return thread.process.program.paths.isAtRisk(path) ? ofPath(thread, verb, path) : null;
     }
 
     private static Event ofPath(LinuxThread thread, String verb, String path) {

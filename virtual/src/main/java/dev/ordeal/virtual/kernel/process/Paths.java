@@ -219,6 +219,16 @@ public final class Paths {
         return mount(path) != null && !path.endsWith(" (deleted)");
     }
 
+    /// Whether a power failure can undo a write to a file.
+    boolean isAtRisk(String path) {
+        try {
+            Path file = onDisk(path);
+            return file != null && !isDurable(file);
+        } catch (InvalidPathException e) {
+            return false; // The program cannot have opened it for writing.
+        }
+    }
+
     /// Whether a file belongs to the simulation, so that its real times mean nothing.
     public boolean isSimulated(String path) {
         Mount mount = mountOf(path);
