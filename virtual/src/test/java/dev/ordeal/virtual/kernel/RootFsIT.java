@@ -178,14 +178,14 @@ final class RootFsIT {
     @Test
     void machinesShareTheLocksFifosSocketsAndOwnersOfAVolume() throws Exception {
         shareData();
-        String socket = "python3 -Bc 'import socket; s = socket.socket(socket.AF_UNIX); %s'";
+        String socket = "python3 -Bc 'import os, socket; s = socket.socket(socket.AF_UNIX); %s'";
 
         machines.run(
                 start(
                         "one",
                         "cd /data; mkfifo fifo; chown 5 fifo; flock lock sh -c 'sleep 2; echo first'; echo piped >fifo; "
                                 + socket.formatted(
-                                        "s.bind(\"s\"); s.listen(); s.accept()[0].send(b\"sent\")")),
+                                        "s.bind(\"new\"); os.rename(\"new\", \"s\"); s.listen(); s.accept()[0].send(b\"sent\")")),
                 start(
                         "two",
                         "cd /data; sleep 1; flock lock echo second; cat fifo; stat -c %u fifo; sleep 1; "

@@ -19,6 +19,7 @@ import dev.ordeal.virtual.kernel.host.HostFiles;
 import dev.ordeal.virtual.kernel.host.Inode;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Scratch;
+import dev.ordeal.virtual.kernel.process.Inodes;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.RootFs;

@@ -79,6 +79,7 @@ public abstract class Program extends Node {
     public final Attachments fileState;
 
     public final Inotifies inotifies;
+    public final Inodes inodes;
     public final Futexes futexes = new Futexes();
     final Handover handover;
     private final Launcher launched;
@@ -109,6 +110,7 @@ public abstract class Program extends Node {
         paths = launch.paths;
         fileState = disk.sharesFiles() ? world.net.attachments : host.attachments;
         inotifies = fileState.get(Inotifies.class, Inotifies::new);
+        inodes = fileState.get(Inodes.class, () -> new Inodes(paths.image));
         machine = MachineState.of(host);
         locks = FileLocks.of(world.net);
         disk.keepInMemory(paths.inMemory());

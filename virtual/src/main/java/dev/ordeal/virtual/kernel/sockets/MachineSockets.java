@@ -9,7 +9,7 @@ import java.util.Map;
 
 /// The names, ports and inodes that the sockets of a machine have taken.
 final class MachineSockets {
-    /// By their abstract names, or by the supervisor's paths.
+    /// By their abstract names, or by the inodes of their files.
     final Map<String, UnixSocket> sockets = new HashMap<>();
 
     final List<TcpSocket> boundSockets = new ArrayList<>();
@@ -24,7 +24,7 @@ final class MachineSockets {
         return host.attachments.get(MachineSockets.class, MachineSockets::new);
     }
 
-    /// The table for a name of a Unix socket. A path may be in a volume that other machines share.
+    /// The table for a name of a Unix socket. A file may be in a volume that other machines share.
     static Map<String, UnixSocket> unixSockets(Program program, String name) {
         return name.startsWith("@")
                 ? of(program.host).sockets

@@ -31,6 +31,7 @@ import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.fd.Bytes;
 import dev.ordeal.virtual.kernel.fd.FileDescription;
+import dev.ordeal.virtual.kernel.host.HostFiles;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Memory.Iovec;
@@ -74,7 +75,7 @@ final class UnixSocket extends Socket {
     /// Its name as the program wrote it, and as others find it.
     private String name = "";
 
-    private String path = "";
+    private String key = "";
     private boolean listens;
     private final ArrayDeque<UnixSocket> backlog = new ArrayDeque<>();
     private @Nullable UnixSocket peer;
@@ -116,8 +117,8 @@ final class UnixSocket extends Socket {
             return EADDRINUSE;
         }
         name = wanted;
-        path = key(absolute);
-        MachineSockets.unixSockets(program, path).put(path, this);
+        key = key(absolute);
+        MachineSockets.unixSockets(program, key).put(key, this);
         return OK;
     }
 
@@ -166,8 +167,15 @@ final class UnixSocket extends Socket {
                         thread.process, Paths.absolute(thread.process, AT_FDCWD, name), follows);
     }
 
+    /// The same for all names of a socket, on all machines that have it; empty if there is none at a path.
     private String key(String place) {
-        return place.startsWith("/") ? program.paths.real(place) : place;
+        if (!place.startsWith("/")) {
+            return place;
+        }
+        Path file = Path.of(program.paths.real(place));
+        return HostFiles.kind(file) == HostFiles.Kind.OTHER
+                ? program.inodes.of(file).toString()
+                : "";
     }
 
     /// The supervisor makes the file, and is not kept from the real file system as the program is.
@@ -189,7 +197,10 @@ final class UnixSocket extends Socket {
         String wanted = place(thread, Sockaddr.local(thread.memory(), at, size), true);
         UnixSocket there = MachineSockets.unixSockets(program, wanted).get(key(wanted));
         if (there == null) {
-            return wanted.startsWith("@") || Linux.exists(key(wanted)) ? ECONNREFUSED : ENOENT;
+            return wanted.startsWith("@")
+                            || (!wanted.isEmpty() && Linux.exists(program.paths.real(wanted)))
+                    ? ECONNREFUSED
+                    : ENOENT;
         }
         if (there.type() != type()) {
             return wanted.startsWith("@") ? ECONNREFUSED : EPROTOTYPE;
@@ -409,7 +420,7 @@ final class UnixSocket extends Socket {
 
     @Override
     public void close() {
-        MachineSockets.unixSockets(program, path).remove(path, this);
+        MachineSockets.unixSockets(program, key).remove(key, this);
         if (peer != null && type() != SOCK_DGRAM) {
             peer.isReset = arrived.size() > 0 || !packets.isEmpty();
         }

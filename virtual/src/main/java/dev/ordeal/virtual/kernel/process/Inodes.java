@@ -1,8 +1,7 @@
-package dev.ordeal.virtual.kernel.files;
+package dev.ordeal.virtual.kernel.process;
 
 import dev.ordeal.virtual.kernel.host.HostFiles;
 import dev.ordeal.virtual.kernel.host.Inode;
-import dev.ordeal.virtual.kernel.process.Paths;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,10 +10,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Tells files apart. Mostly their real inodes do that. But overlayfs gives a file another one when it is copied up, or whenever the kernel
 /// drops it from its cache, so a file in an overlay gets a made-up inode, which follows its names.
-final class Inodes {
+public final class Inodes {
     private static final long MADE_UP = -2;
 
     /// What the kernel appends to the last name of an open file.
@@ -25,17 +25,17 @@ final class Inodes {
     private final Set<Inode> linked = new HashSet<>();
     private long count;
 
-    Inodes(Predicate<String> isInOverlay) {
-        this.isInOverlay = isInOverlay;
+    Inodes(@Nullable RootFs image) {
+        isInOverlay = image == null ? path -> false : image.overlays()::contains;
     }
 
-    /// @param path the supervisor's, as in all methods that take a [Path]
-    Inode of(Path path) {
+    /// By the supervisor's path, as in all methods that take a [Path].
+    public Inode of(Path path) {
         return isInOverlay.test(path.toString()) ? madeUp(path.toString()) : HostFiles.inode(path);
     }
 
-    /// @param path the program's, as the kernel tells it
-    Inode of(Paths paths, String path, Inode real) {
+    /// By the program's path, as the kernel tells it.
+    public Inode of(Paths paths, String path, Inode real) {
         if (!paths.isInImageOrVolume(path)) {
             return real;
         }
@@ -46,7 +46,7 @@ final class Inodes {
     }
 
     /// The same for an entry of a directory. For a mount point in an overlay, the kernel lists the inode of what the mount hides.
-    Inode ofEntry(Paths paths, String directory, String entry, Inode real) {
+    public Inode ofEntry(Paths paths, String directory, String entry, Inode real) {
         Inode inode = of(paths, entry, real);
         boolean isHidden =
                 inode.device() != MADE_UP && of(paths, directory, real).device() == MADE_UP;
@@ -58,33 +58,33 @@ final class Inodes {
     }
 
     /// How many names a file seems to have. Those in a lower layer do not count: a file has one in each image that shares it.
-    int links(Inode inode, String path, int real) {
+    public int links(Inode inode, String path, int real) {
         if (inode.device() != MADE_UP || linked.contains(inode)) {
             return real;
         }
         return path.endsWith(DELETED) ? 0 : 1;
     }
 
-    void link(Path from, Path to) {
+    public void link(Path from, Path to) {
         if (isInOverlay.test(from.toString())) {
             byName.put(to.toString(), of(from));
             linked.add(of(from));
         }
     }
 
-    void unlink(Path path) {
+    public void unlink(Path path) {
         if (isInOverlay.test(path.toString())) {
             byName.put(path + DELETED, of(path));
             byName.remove(path.toString());
         }
     }
 
-    void rename(Path from, Path to) {
+    public void rename(Path from, Path to) {
         unlink(to);
         byName.putAll(take(from.toString(), to));
     }
 
-    void exchange(Path one, Path other) {
+    public void exchange(Path one, Path other) {
         Map<String, Inode> moved = take(one.toString(), other);
         moved.putAll(take(other.toString(), one));
         byName.putAll(moved);
