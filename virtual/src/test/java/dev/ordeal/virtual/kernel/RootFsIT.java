@@ -195,6 +195,24 @@ final class RootFsIT {
     }
 
     @Test
+    void aSemaphoreInASharedFileWakesAnotherMachine() throws Exception {
+        shareData();
+        Files.write(folder.resolve("data/semaphore"), new byte[32]);
+        String python =
+                """
+                python3 -Bc 'import ctypes, mmap, os
+                libc = ctypes.CDLL(None)
+                sem = (ctypes.c_char * 32).from_buffer(mmap.mmap(os.open("/data/semaphore", os.O_RDWR), 32))
+                """;
+
+        machines.run(
+                start("one", python + "libc.sem_init(sem, 1, 0); libc.sem_wait(sem)'; echo woken"),
+                start("two", "sleep 1; echo posts; " + python + "libc.sem_post(sem)'"));
+
+        assertThat(machines.printed).containsExactly("posts", "woken");
+    }
+
+    @Test
     void aPowerFailureSparesWhatAnotherMachineHasOpenOrHasSynced() throws Exception {
         SharedFiles shared = shareData();
         start(

@@ -46,6 +46,7 @@ import dev.ordeal.virtual.kernel.host.MemoryMap;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Waiting at an address in memory until another thread wakes whoever waits there. The locks of all languages are made of it.
 public final class Futexes {
@@ -54,7 +55,9 @@ public final class Futexes {
     private static final int PI = 0;
 
     /// The same place in the memory of all processes that share it.
-    private record Place(String space, long address) {}
+    ///
+    /// @param program null for a file, which other programs may map too
+    private record Place(@Nullable Program program, String space, long address) {}
 
     /// A futex word, as one thread sees it.
     private record Word(LinuxThread thread, long address, boolean isPrivate) {
@@ -69,14 +72,16 @@ public final class Futexes {
         /// Memory that processes share is known by its file: the same futex in all of them.
         Place place() {
             LinuxProcess process = thread.process;
-            if (!isPrivate && process.program.processes().areSeveral()) {
+            if (!isPrivate
+                    && (process.program.processes().areSeveral()
+                            || process.program.disk.sharesFiles())) {
                 for (MemoryMap.Region region : MemoryMap.of(process.hostPid)) {
                     if (region.isShared() && region.overlaps(address, address + 1)) {
-                        return new Place(region.file(), region.inFile(address));
+                        return new Place(null, region.file(), region.inFile(address));
                     }
                 }
             }
-            return new Place(Long.toString(process.space), address);
+            return new Place(process.program, Long.toString(process.space), address);
         }
     }
 

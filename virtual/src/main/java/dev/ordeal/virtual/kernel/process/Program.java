@@ -80,7 +80,7 @@ public abstract class Program extends Node {
 
     public final Inotifies inotifies;
     public final Inodes inodes;
-    public final Futexes futexes = new Futexes();
+    public final Futexes futexes;
     final Handover handover;
     private final Launcher launched;
     private final SeccompNotifier notifier;
@@ -110,6 +110,7 @@ public abstract class Program extends Node {
         paths = launch.paths;
         fileState = disk.sharesFiles() ? world.net.attachments : host.attachments;
         inotifies = fileState.get(Inotifies.class, Inotifies::new);
+        futexes = disk.sharesFiles() ? fileState.get(Futexes.class, Futexes::new) : new Futexes();
         inodes = fileState.get(Inodes.class, () -> new Inodes(paths.image));
         machine = MachineState.of(host);
         locks = FileLocks.of(world.net);
@@ -293,6 +294,7 @@ public abstract class Program extends Node {
         }
         over = true;
         machine.remove(this);
+        futexes.wakeAtAbandonedLocks(); // Those of another machine may wait.
         output.flushLastLine();
         errors.flushLastLine();
         String unused = launched.awaitEnd();
