@@ -75,6 +75,9 @@ public final class ComposeFile {
     }
 
     private void link(ComposeService service) {
+        if (lendersOf(service).size() < service.keys.get("volumes_from").texts().size()) {
+            service.ignored.add("volumes_from, unless it names a service with one container");
+        }
         Value place = service.keys.get("depends_on");
         service.dependencies.keySet().stream()
                 .filter(other -> !written.contains(other))
@@ -180,6 +183,17 @@ public final class ComposeFile {
                 awaited.add(other);
             }
         }
+    }
+
+    /// The services whose volumes another one has, too.
+    Map<VolumesFrom, ComposeService> lendersOf(ComposeService service) {
+        Map<VolumesFrom, ComposeService> lenders = new LinkedHashMap<>();
+        for (VolumesFrom from : service.volumesFrom) {
+            named(from.service())
+                    .filter(other -> other.count == 1)
+                    .ifPresent(other -> lenders.put(from, other));
+        }
+        return lenders;
     }
 
     /// A service may name the image that another one builds.

@@ -31,6 +31,7 @@ public final class ComposeService {
                     "volumes",
                     "tmpfs",
                     "read_only",
+                    "volumes_from",
                     "secrets",
                     "configs",
                     "ports",
@@ -101,6 +102,7 @@ public final class ComposeService {
 
     final List<ServiceMount> mounts;
     final boolean isReadOnly;
+    final List<VolumesFrom> volumesFrom;
     final Map<String, Condition> dependencies = new LinkedHashMap<>();
 
     /// What it asks for, and does not get.
@@ -119,6 +121,7 @@ public final class ComposeService {
         entrypoint = keys.get("entrypoint").words();
         command = keys.get("command").words();
         workingDirectory = keys.get("working_dir").text();
+        volumesFrom = VolumesFrom.read(keys.get("volumes_from"));
         isReadOnly = keys.get("read_only").isTrue();
         user = keys.get("user").text();
         healthcheck = healthcheck(keys.get("healthcheck"));
@@ -205,6 +208,7 @@ public final class ComposeService {
     }
 
     private void readDependencies() {
+        volumesFrom.forEach(from -> dependencies.put(from.service(), Condition.SERVICE_STARTED));
         keys.get("links")
                 .texts()
                 .forEach(link ->

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +44,8 @@ public final class ServiceImage {
     private final ImageSource source;
     private final Set<Condition> conditions;
     private final Images images;
+    private final Map<VolumesFrom, ServiceImage> lenders = new LinkedHashMap<>();
+    private final boolean isLender;
     private volatile @Nullable UnpackedImage unpacked;
 
     public ServiceImage(ComposeFile file, ComposeService service, Images images) {
@@ -50,10 +53,17 @@ public final class ServiceImage {
         this.source = file.imageOf(service);
         this.conditions = file.conditionsOn(service);
         this.images = images;
+        file.lendersOf(service)
+                .forEach((from, lender) ->
+                        lenders.put(from, new ServiceImage(file, lender, images)));
+        isLender =
+                file.services().stream()
+                        .anyMatch(other -> file.lendersOf(other).containsValue(service));
     }
 
     /// Gets and unpacks the image. The other methods need that, in this process or an earlier one.
     public void prepare(Consumer<String> notes) {
+        lenders.values().forEach(lender -> lender.prepare(notes));
         try {
             images.prepare(source, mountPoints(), notes);
         } catch (IOException e) {
@@ -63,9 +73,28 @@ public final class ServiceImage {
 
     private List<MountPoint> mountPoints() {
         return Stream.concat(
-                        service.mounts.stream()
+                        declaredMounts()
                                 .map(mount -> new MountPoint(mount.target(), mount.isFile())),
                         Stream.of(new MountPoint(service.workingDirectory, false)))
+                .toList();
+    }
+
+    /// Those of the compose file. A later one replaces an earlier one at its target.
+    private Stream<ServiceMount> declaredMounts() {
+        return Stream.concat(
+                lenders.entrySet().stream()
+                        .flatMap(lender ->
+                                lender.getKey().borrow(lender.getValue().mounts()).stream()),
+                service.mounts.stream());
+    }
+
+    /// The same after those of the image.
+    private List<ServiceMount> mounts() {
+        return Stream.concat(
+                        config().volumes().stream()
+                                .map(path -> new ServiceMount(Kind.DATA, null, "", path)),
+                        declaredMounts())
+                .map(mount -> isLender ? VolumesFrom.lend(service.name, mount) : mount)
                 .toList();
     }
 
@@ -151,9 +180,9 @@ public final class ServiceImage {
         SortedMap<String, Volume> volumes = new TreeMap<>();
         Consumer<Volume> add = volume -> volumes.put(volume.target(), volume);
         add.accept(ofImage(Kind.PROGRAM, image.resolve("/run")));
-        config().volumes().forEach(path -> add.accept(ofImage(Kind.DATA, image.resolve(path))));
+
         Map<String, Container.Owner> owners = new TreeMap<>(image.index().owners());
-        for (ServiceMount mount : service.mounts) {
+        for (ServiceMount mount : mounts()) {
             String target = image.resolve(mount.target());
             Path users = mount.source();
             Path inImage = Path.of(image.root() + (mount.startsEmpty() ? EMPTY_DIRECTORY : target));

@@ -222,6 +222,26 @@ services:
     }
 
     @Test
+    void volumesFromSharesAnonymousVolumesAndThoseOfTheImage() throws IOException {
+        ComposeFile file =
+                read(
+"""
+services:
+  web: {image: app, volumes_from: ["api:ro", "container:outside"]}
+  api: {image: app, volumes: [/static, "v:/v"]}
+""");
+
+        assertThat(image(file, "web").container().volumes())
+                .filteredOn(volume -> volume.kind() == Container.Kind.READ_ONLY)
+                .map(Container.Volume::sharedAs)
+                .containsExactly("api:data", "api:static", "v");
+        assertThat(image(file, "api").container().volumes())
+                .map(Container.Volume::sharedAs)
+                .contains("api:data", "api:static", "v");
+        assertThat(file.notHonoured().orElseThrow()).contains("volumes_from");
+    }
+
+    @Test
     void volumesAreSharedByTheirNameOrTheirRealPath() throws IOException {
         Files.createSymbolicLink(
                 folder.resolve("link"), Files.createDirectory(folder.resolve("real")));
