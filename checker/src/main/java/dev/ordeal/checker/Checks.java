@@ -109,13 +109,13 @@ final class Checks {
 
     /// The finding of a check, unless the answers prove nothing or have another meaning.
     static Finding ofClients(Check check, Vocabulary words, RunRecord run, Bounds bounds) {
-        DoubtfulAnswers answers =
-                new DoubtfulAnswers(
+        return new DoubtfulAnswers(
                         run.history(),
                         words,
                         (other, rest) -> check.check(run.with(other), rest),
-                        bounds);
-        return Observations.require(answers.limit(check.check(run, bounds)), run.history(), words);
+                        bounds,
+                        false)
+                .judge();
     }
 
     private static Optional<Check> foreign(String name) {

@@ -42,7 +42,7 @@ abstract class DataRules {
 
     final IllegalArgumentException unknown(int operation, String known) {
         return new IllegalArgumentException(
-                "the check %s has no operation \"%s\" (it knows %s)"
+                "the check %s has no operation \"%s\" (it knows %s): say which of them it is with --operations %2$s=NAME"
                         .formatted(name, history.f(operation), known));
     }
 

@@ -2,7 +2,9 @@ package dev.ordeal.checker;
 
 import dev.ordeal.checker.answers.SecondReading;
 import dev.ordeal.checker.answers.SecondReading.Weight;
+import dev.ordeal.checker.answers.UnclearAnswer;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.history.Denial;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Vocabulary;
@@ -16,26 +18,60 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Makes a finding undecided if it depends on what an answer means, and names the options that decide it.
+/// Makes a finding undecided if it depends on what an answer means, and names the options that decide it. Each is tried first.
 ///
 /// @param check judges the same record with another history
+/// @param isTrial whether the history is that of such an option, so that only its verdict matters
 record DoubtfulAnswers(
         History history,
         Vocabulary words,
         BiFunction<History, Bounds, Finding> check,
-        Bounds bounds) {
+        Bounds bounds,
+        boolean isTrial) {
 
     private static final String NO_VIOLATION = " there is no violation";
     private static final String NOT_DECIDED = " it was not decided";
 
-    Finding limit(Finding finding) {
-        List<String> unclear = history.doubts().unclear();
+    Finding judge() {
+        return Observations.require(limit(check.apply(history, bounds)), history, words);
+    }
+
+    /// The verdict that the user gets with the option that gives this history.
+    private Verdict trial(History other, long startNanos) {
+        Duration rest = bounds.time().minusNanos(System.nanoTime() - startNanos);
+        if (!rest.isPositive()) {
+            return new Verdict.Undecided("no time was left");
+        }
+        try {
+            return new DoubtfulAnswers(
+                            other,
+                            words,
+                            check,
+                            bounds.withTime(rest).withExplainTime(Duration.ZERO),
+                            true)
+                    .judge()
+                    .verdict();
+        } catch (Exhausted e) {
+            return new Verdict.Undecided(e.why());
+        }
+    }
+
+    private Finding limit(Finding finding) {
+        long start = System.nanoTime();
+        List<UnclearAnswer> unclear = history.doubts().unclearAnswers();
         if (finding.verdict() instanceof Verdict.Violated violated) {
             // Unclear answers have unknown outcomes, so a violation holds whatever they mean.
             return finding.with(unlessExplained(violated));
         }
         if (!unclear.isEmpty()) {
-            return finding.with(new Verdict.Undecided(String.join("; ", unclear)));
+            Stream<String> sentences =
+                    unclear.stream()
+                            .map(answer ->
+                                    isTrial
+                                            ? answer.sentence()
+                                            : TriedAdvice.sentence(
+                                                    answer, history, other -> trial(other, start)));
+            return finding.with(new Verdict.Undecided(sentences.collect(Collectors.joining("; "))));
         }
         List<SecondReading> strong =
                 history.doubts().readings().stream().filter(this::doubtsAValidHistory).toList();
@@ -46,10 +82,33 @@ record DoubtfulAnswers(
                     && check.apply(history.doubts().under(readings), bounds).verdict()
                             instanceof Verdict.Violated violated) {
                 return finding.with(
-                        undecided(readings, defaults() + NO_VIOLATION, rules(readings), violated));
+                        undecided(
+                                readings,
+                                defaults(history) + outcome(defaults(history), start),
+                                accusing(readings, start),
+                                violated));
             }
         }
         return finding;
+    }
+
+    /// What comes of rules under which the check finds no violation.
+    private String outcome(String rules, long startNanos) {
+        return isTrial
+                        || trial(history.doubts().withAnswers(rules), startNanos)
+                                instanceof Verdict.Valid
+                ? NO_VIOLATION
+                : NOT_DECIDED;
+    }
+
+    /// The rules of readings that show a violation. If other readings would excuse it, they are ruled out.
+    private String accusing(List<SecondReading> readings, long startNanos) {
+        History other = history.doubts().under(readings);
+        return isTrial
+                        || other.doubts().readings().isEmpty()
+                        || trial(other, startNanos) instanceof Verdict.Violated
+                ? rules(readings)
+                : rules(readings) + "," + defaults(other);
     }
 
     private boolean doubtsAValidHistory(SecondReading reading) {
@@ -63,10 +122,17 @@ record DoubtfulAnswers(
 
     private Verdict unlessExplained(Verdict.Violated violated) {
         long start = System.nanoTime();
+        Verdict fallback = violated;
         for (List<SecondReading> readings : combinations(history.doubts().readings())) {
             Duration rest = bounds.time().minusNanos(System.nanoTime() - start);
             if (!rest.isPositive()) {
-                return undecided(readings, rules(readings) + NOT_DECIDED, defaults(), violated);
+                return fallback instanceof Verdict.Undecided
+                        ? fallback
+                        : undecided(
+                                readings,
+                                rules(readings) + NOT_DECIDED,
+                                defaults(history),
+                                violated);
             }
             History other = history.doubts().under(readings);
             boolean weak = readings.stream().anyMatch(reading -> reading.weight() == Weight.WEAK);
@@ -77,16 +143,28 @@ record DoubtfulAnswers(
             Verdict verdict =
                     check.apply(other, bounds.withTime(rest).withExplainTime(Duration.ZERO))
                             .verdict();
-            if (!(verdict instanceof Verdict.Violated)) {
-                String outcome = verdict instanceof Verdict.Valid ? NO_VIOLATION : NOT_DECIDED;
-                return undecided(readings, rules(readings) + outcome, defaults(), violated);
+            if (verdict instanceof Verdict.Violated) {
+                continue;
+            }
+            if (outcome(rules(readings), start).equals(NO_VIOLATION)) {
+                return undecided(
+                        readings, rules(readings) + NO_VIOLATION, defaults(history), violated);
+            }
+            // A later reading may decide the history.
+            if (fallback instanceof Verdict.Violated) {
+                fallback =
+                        undecided(
+                                readings,
+                                rules(readings) + NOT_DECIDED,
+                                defaults(history),
+                                violated);
             }
         }
-        return violated;
+        return fallback;
     }
 
     /// All that the user could say, the shortest first.
-    private static List<List<SecondReading>> combinations(List<SecondReading> readings) {
+    static List<List<SecondReading>> combinations(List<SecondReading> readings) {
         List<List<SecondReading>> combinations = new ArrayList<>(List.of(List.of()));
         for (SecondReading reading : readings) {
             for (List<SecondReading> others : List.copyOf(combinations)) {
@@ -127,7 +205,7 @@ record DoubtfulAnswers(
     }
 
     /// Rules out every second reading, so that one more command decides.
-    private String defaults() {
+    private static String defaults(History history) {
         return joined(history.doubts().readings(), reading -> reading.f() + "=default", ",");
     }
 

@@ -28,7 +28,7 @@ final class Observations {
         long failed = count(history, Outcome.FAILED);
         long open = count(history, Outcome.UNKNOWN);
         String counts = "%s succeeded, %s failed, %s stayed open".formatted(done, failed, open);
-        if (IntStream.range(0, history.size()).anyMatch(i -> observes(history, words, i))) {
+        if (observesAnything(history, words)) {
             // Whoever reads "valid" must know if most operations proved nothing.
             boolean thin = failed + open > done && !words.replies().isEmpty();
             return thin
@@ -47,15 +47,23 @@ final class Observations {
         List<String> parts = new ArrayList<>();
         parts.add(why + ", so nothing was tested: " + counts);
         parts.addAll(finding.details().overlooked());
-        List<SecondReading> others =
+        List<SecondReading> strong =
                 history.doubts().readings().stream()
                         .filter(reading -> reading.weight() == SecondReading.Weight.STRONG)
                         .toList();
-        if (!others.isEmpty()) {
-            parts.add(
-                    "--answers " + DoubtfulAnswers.rules(others) + " reads the answers otherwise");
-        }
+        DoubtfulAnswers.combinations(strong).reversed().stream()
+                .filter(readings -> observesAnything(history.doubts().under(readings), words))
+                .findFirst()
+                .ifPresent(readings ->
+                        parts.add(
+                                "--answers "
+                                        + DoubtfulAnswers.rules(readings)
+                                        + " reads the answers otherwise"));
         return finding.with(new Verdict.Undecided(String.join("; ", parts)));
+    }
+
+    private static boolean observesAnything(History history, Vocabulary words) {
+        return IntStream.range(0, history.size()).anyMatch(i -> observes(history, words, i));
     }
 
     private static long count(History history, Outcome outcome) {

@@ -1,6 +1,8 @@
 package dev.ordeal.checker;
 
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Import;
+import dev.ordeal.checker.history.OperationNames;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Values;
 import dev.ordeal.checker.model.Access;
@@ -48,8 +50,12 @@ final class Overlooked {
         }
         if (answered > 0) {
             sentences.add(
-                    "%s writes answered something else than they wrote, which the model ignores: if that is the previous value, take --model get-and-set"
-                            .formatted(answered));
+                    "%s writes answered something else than they wrote, which the model ignores%s"
+                            .formatted(
+                                    answered,
+                                    fitsGetAndSet(history)
+                                            ? ": if that is the previous value, take --model get-and-set"
+                                            : ""));
         }
         if (model.accesses().isEmpty()
                 && !(model instanceof WatchedRegister)
@@ -58,6 +64,14 @@ final class Overlooked {
                     "answers came with versions, which the model ignores: revision-register and etcd judge them");
         }
         return sentences;
+    }
+
+    private static boolean fitsGetAndSet(History history) {
+        OperationNames names =
+                new OperationNames(
+                        Import.USUAL.withVocabulary(
+                                KnownOperations.of(LinearizableCheck.PREFIX + "get-and-set")));
+        return IntStream.range(0, history.size()).mapToObj(history::f).noneMatch(names::isForeign);
     }
 
     private static boolean isRead(History history, Model<?> model, int i) {

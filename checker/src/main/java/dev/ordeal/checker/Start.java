@@ -89,7 +89,9 @@ public record Start(String check, History history) {
                             ? null
                             : history.values().get(history.resultId(i));
             String key = Before.nameOfKey(history, i);
-            if (seen != null && seen.toString().equals(String.valueOf(values.get(key)))) {
+            if (seen != null
+                    && !history.hasStrictTypes()
+                    && seen.toString().equals(String.valueOf(values.get(key)))) {
                 spelled.put(key, seen);
             }
         }
@@ -147,7 +149,7 @@ public record Start(String check, History history) {
         String name = check.substring(check.lastIndexOf(' ', from - 1) + 1, from);
         boolean register =
                 Models.named(name).filter(model -> !model.accesses().isEmpty()).isPresent();
-        if (!register || !value.matches("-?\\d+")) {
+        if (!register || history.hasStrictTypes() || !value.matches("-?\\d+")) {
             return check;
         }
         boolean text = false;

@@ -52,6 +52,15 @@ final class Envelope {
                     DURATION,
                     STAMP);
 
+    /// The names that compete for each role.
+    static final List<String> ROLES =
+            List.of(
+                    CLIENT,
+                    CALL,
+                    "(?!ret(urn)?$)" + RETURN,
+                    DURATION,
+                    "(@?timestamp|time|ts|t)" + TimeUnits.SUFFIX);
+
     private static final Pattern FIELDS =
             Pattern.compile(
                     "(?is)[\\[{]((?=.*\"(%1$s|%2$s)\"\\s*:)(?=.*\"(%3$s|%4$s|%5$s)\"\\s*:)|(?=.*\"(%3$s|%6$s)\"\\s*:)(?=.*\"(%5$s)\"\\s*:)).*"

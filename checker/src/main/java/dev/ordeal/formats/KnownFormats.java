@@ -1,5 +1,6 @@
 package dev.ordeal.formats;
 
+import dev.ordeal.checker.answers.Fields;
 import dev.ordeal.checker.history.FieldNames;
 import dev.ordeal.checker.history.ForeignFormats;
 import dev.ordeal.checker.history.Formats;
@@ -11,6 +12,7 @@ import java.io.Writer;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The list of this jar's formats. The judge finds it with `ServiceLoader`.
@@ -47,5 +49,13 @@ public final class KnownFormats implements ForeignFormats {
             Map<String, @Nullable Object> fields = FieldNames.plain(object);
             return new Origin(envelope.client(fields), words.key(fields), envelope.time(fields));
         };
+    }
+
+    @Override
+    public boolean haveSameRole(String name, String other) {
+        return name.equals(other)
+                || Stream.concat(Envelope.ROLES.stream(), Operations.ROLES.stream())
+                        .anyMatch(
+                                role -> Fields.matches(name, role) && Fields.matches(other, role));
     }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.formats;
 
 import dev.ordeal.checker.answers.Fields;
+import dev.ordeal.checker.answers.Status;
 import dev.ordeal.checker.answers.UserRules;
 import dev.ordeal.checker.history.Denial;
 import dev.ordeal.checker.history.FieldNames;
@@ -14,7 +15,9 @@ import dev.ordeal.checker.history.StatusFields;
 import dev.ordeal.checker.history.Vocabulary;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -61,6 +64,9 @@ final class Operations {
                     Fields.ROWS,
                     Fields.CHANGED);
 
+    /// The names that compete for each role.
+    static final List<String> ROLES = List.of(F, KEY, VALUE + "|" + INPUT, OUTPUT, EXPECTED, NEW);
+
     private final FieldNames fieldNames = new FieldNames();
     private final StatusFields status = new StatusFields();
     private final OperationNames names;
@@ -73,6 +79,11 @@ final class Operations {
     /// Whether a `put` names a version.
     private boolean conditional;
 
+    /// Written values that look like a status, such as `ok`. Appends may put any word together.
+    private final Set<Object> writtenWords = new HashSet<>();
+
+    private boolean hasAppends;
+
     private final Set<String> unused = new TreeSet<>();
 
     /// Errors of which nobody knows what they mean, with their first lines.
@@ -83,6 +94,7 @@ final class Operations {
         this.versioned = how.model().equals("versioned-put");
 
         this.vocabulary = how.vocabulary();
+        writtenWords.addAll(vocabulary.initial());
         this.rules = new OperationNames(how).rules(how.answers());
     }
 
@@ -170,6 +182,13 @@ final class Operations {
         } else if (vocabulary.denial(f) == Denial.NOTHING) {
             value = null;
         }
+        hasAppends |= f.equals("append");
+        for (Object sent :
+                value instanceof List<?> parts ? parts : Collections.singletonList(value)) {
+            if (sent instanceof String word && Status.isOutcomeWord(word)) {
+                writtenWords.add(word);
+            }
+        }
         return new Request(f, fieldNames.first(asked, KEY), withVersion(value, asked));
     }
 
@@ -189,7 +208,7 @@ final class Operations {
             case Long number -> names.of(number);
             case null ->
                     throw new HistoryFormatException(
-                            "does not say what the operation is: it needs a field \"op\" or \"f\"");
+                            "does not say what the operation is: it needs a field \"op\" or \"f\", or --fields NAME=op");
             default ->
                     throw new HistoryFormatException(
                             "says that the operation is " + f + ", which is no name");
@@ -210,6 +229,11 @@ final class Operations {
             fields = new LinkedHashMap<>(object);
             fields.values().remove(output);
             fields.putAll(FieldNames.plain(map));
+            output = null;
+        } else if (output instanceof String word && isStatusBesideValue(word, fields, request)) {
+            fields = new LinkedHashMap<>(object);
+            fields.keySet().removeIf(name -> Fields.matches(name, OUTPUT));
+            fields.putIfAbsent("outcome", word);
             output = null;
         }
         if (!versioned && vocabulary.replies().containsKey(request.f)) {
@@ -309,6 +333,20 @@ final class Operations {
                 && fieldNames.first(fields, VALUE) != null
                 && FieldNames.plain(response).entrySet().stream()
                         .allMatch(field -> status.knows(field.getKey(), field.getValue()));
+    }
+
+    /// The same for a read whose result is a word such as `ok`, which nobody wrote.
+    private boolean isStatusBesideValue(
+            String result, Map<String, @Nullable Object> fields, Request request) {
+        Object value = fieldNames.first(fields, VALUE);
+        UserRules own = rules.get(request.f);
+        return vocabulary.denial(request.f) == Denial.NOTHING
+                && request.value == null
+                && fieldNames.has(fields, VALUE)
+                && Status.isOutcomeWord(result)
+                && !writtenWords.contains(result)
+                && !(hasAppends && (value == null || value.equals("")))
+                && (own == null || !own.namesTheValue());
     }
 
     /// Whether a field is one of these, or says what came of the operation.

@@ -127,7 +127,8 @@ record OperationsFormat(String name) implements HistoryFormat {
             called = called == null ? envelope.stamp(one.fields) : called;
             if (called == null) {
                 throw new HistoryFormatException(
-                        one.line, "has no time of its call: it needs a field \"call\"");
+                        one.line,
+                        "has no time of its call: it needs a field \"call\", or --fields NAME=start");
             }
             times.add(called instanceof String text ? FileClock.number(text) : called);
         }

@@ -133,7 +133,7 @@ final class Table {
                     String[] parts = tag.split("=", 2);
                     fields.put(known.getOrDefault(parts[0], parts[0]), parts[parts.length - 1]);
                 }
-            } else {
+            } else if (!row.get(i).isBlank()) {
                 fields.put(known.getOrDefault(name, name), row.get(i));
             }
         }

@@ -18,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +30,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The same answer means the same in event lines, operation lines and tables. The cases are in `answers.txt`.
 final class AnswersTest {
+    private static final Pattern OPTION =
+            Pattern.compile(
+                    "--answers (\\S+) (?:there is|it is|it was|if [^(]*\\(then) (valid|violated|undecided|no violation|not decided)");
+
     @TempDir private Path directory;
 
     static Stream<String> cases() throws IOException {
@@ -53,6 +59,7 @@ final class AnswersTest {
             assertThat(verdict.label())
                     .as("%s: %s", described, verdict.sentence())
                     .isEqualTo(parts[2]);
+            assertThatOptionsDoWhatIsSaid(verdict.sentence(), text, check);
             String printed = verdict.sentence() + history.notes();
             for (String more : List.of(parts).subList(3, parts.length)) {
                 String[] rule = more.split(" => | -> ", -1);
@@ -68,8 +75,63 @@ final class AnswersTest {
         }
     }
 
+    /// The judge tries options on the history in memory, while the user reads the file again.
+    private void assertThatOptionsDoWhatIsSaid(String sentence, String text, String check)
+            throws IOException {
+        for (MatchResult option : OPTION.matcher(sentence).results().toList()) {
+            String promised =
+                    option.group(2)
+                            .replace("no violation", "valid")
+                            .replace("not decided", "undecided");
+            assertThat(Recorded.judge(read(text, check, option.group(1)), check).verdict().label())
+                    .as("%s in%n%s", option.group(), text)
+                    .isEqualTo(promised);
+        }
+    }
+
     private History read(String text, String check, String... answers) throws IOException {
         return Recorded.read(directory, text, check, answers);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    kv              | a put 5; b get > '5'
+                    kv              | a put '5'; b get > 5
+                    kv from 5       | b get > '5'
+                    kv from {"x":5} | b get > '5'
+                    queue           | a enqueue 5; b dequeue > '5'
+                    set             | a add 5; b read > ['5']
+                    """)
+    void strictTypesKeepNumbersAndTextsApart(String model, String operations) throws IOException {
+        String check = "linearizable " + model;
+        Import how =
+                Import.USUAL
+                        .withModel(model.replaceAll(" .*", ""))
+                        .withVocabulary(KnownOperations.of(check));
+        // The cells of a table have no types.
+        for (String text : Recorded.files(List.of(operations.split("; "))).subList(0, 2)) {
+            Path file = Files.writeString(directory.resolve("history"), text);
+            assertThat(List.of(how, how.withStrictTypes(true)))
+                    .map(settings -> Histories.read(file, Histories.sniff(file), settings))
+                    .map(history -> Recorded.judge(history, check).verdict().label())
+                    .containsExactly("valid", "violated");
+        }
+    }
+
+    @Test
+    void noInitialValueIsAdvisedForAnObjectThatWasAbsent() throws IOException {
+        String text = Recorded.files(List.of("a get > null", "b get > '0'")).getFirst();
+
+        assertThat(
+                        Recorded.judge(read(text, "linearizable kv"), "linearizable kv")
+                                .verdict()
+                                .sentence())
+                .startsWith("phantom read")
+                .doesNotContain("--initial");
     }
 
     @Test
@@ -194,7 +256,7 @@ final class AnswersTest {
 {"process":1,"type":"invoke","f":"get"}
 {"process":1,"type":"ok","f":"get","result":"a","status":200}
 {"process":1,"type":"invoke","f":"get"}
-{"process":1,"type":"info","f":"get","error":"KeyError"}
+{"process":1,"type":"fail","f":"get","error":"KeyError"}
 """;
         History history = read(lines, "linearizable kv");
         assertThat(history.outcome(0)).isEqualTo(Outcome.UNKNOWN);

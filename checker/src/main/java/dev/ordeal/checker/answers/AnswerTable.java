@@ -189,10 +189,9 @@ public final class AnswerTable {
     }
 
     /// The options that could explain an unclear answer.
-    public String advice(Request request, @Nullable Object answer) {
+    public List<Advice> advice(Request request, @Nullable Object answer) {
         Meaning inside = new Wrapping(this, row, rules, request).open(answer);
-        return UserRules.advice(
-                f, row, request, inside instanceof Bare(Object bare) ? bare : answer);
+        return Advice.of(f, row, request, inside instanceof Bare(Object bare) ? bare : answer);
     }
 
     private Meaning shown(Request request, @Nullable Object answer) {
@@ -214,6 +213,15 @@ public final class AnswerTable {
                             && Status.answer(text) == Status.DONE
                             && !text.matches("\\d+") ->
                     Status.DONE;
+            // A status in place of a value that was left out.
+            case String text when row == Row.READ && Status.isOutcomeWord(text) -> {
+                suggest(
+                        Weight.USUAL,
+                        "="
+                                + UserRules.spelling(text)
+                                + (Status.answer(text) == Status.DONE ? ":absent" : ":unknown"));
+                yield value;
+            }
             // The clients of PHP answer so.
             case Boolean truth when !truth && !request.isValue(true) ->
                     row == Row.READ ? Status.ABSENT : Status.REFUSED;
@@ -313,9 +321,7 @@ public final class AnswerTable {
         if (row == Row.DELETE) {
             return new Value(value);
         }
-        return Objects.toString(value).equals(Objects.toString(request.expected()))
-                ? Status.DONE
-                : new Found(value);
+        return request.isExpected(value) ? Status.DONE : new Found(value);
     }
 
     /// The answer is what the key holds afterwards.

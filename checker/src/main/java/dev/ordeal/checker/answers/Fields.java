@@ -194,6 +194,10 @@ public record Fields(Map<String, @Nullable Object> all) {
         return new Fields(rest);
     }
 
+    public static boolean isError(String name) {
+        return matches(name, ERROR);
+    }
+
     /// Whether a field says what came of the operation.
     public static boolean isStatus(String name, @Nullable Object value) {
         return matches(name, ERROR)

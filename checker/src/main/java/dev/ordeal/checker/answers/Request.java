@@ -15,8 +15,20 @@ public interface Request {
     default boolean isReplacement(@Nullable Object value) {
         Object sent =
                 argument() instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : argument();
-        return Objects.equals(Status.bare(value), Status.bare(sent));
+        return hasStrictTypes()
+                ? Objects.equals(value, sent)
+                : Objects.equals(Status.bare(value), Status.bare(sent));
     }
+
+    /// Whether this is the value that a conditional write must find.
+    default boolean isExpected(@Nullable Object value) {
+        return hasStrictTypes()
+                ? Objects.equals(value, expected())
+                : Objects.toString(value).equals(Objects.toString(expected()));
+    }
+
+    /// Whether the number 5 and the text `"5"` are different values.
+    boolean hasStrictTypes();
 
     /// By how much it changes a counter.
     long amount();

@@ -186,7 +186,7 @@ public final class ReturnLine {
         }
     }
 
-    /// An event of type `ok` may have found nothing, or another value. But its error may be that of an earlier attempt.
+    /// An event of type `ok` may have found nothing, or another value. But its status may be that of an earlier attempt.
     private boolean contradictsTheType(String name, @Nullable Object value) {
         Fields field = new Fields(Collections.singletonMap(name, value));
         return switch (field.status()) {

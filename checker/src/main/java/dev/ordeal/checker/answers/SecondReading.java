@@ -158,11 +158,20 @@ public record SecondReading(String f, String rule, Weight weight) {
                             some(VALUE) ? Weight.USUAL : Weight.WEAK,
                             "=null:refused",
                             bare && some(NULL) && !some(ZERO, ECHO));
-                    usual(
+                    // Java's `putIfAbsent` answers null if it was done, and otherwise what it
+                    // found. The table takes that for done, too, if it is 1 or the argument.
+                    boolean previous =
+                            table.f.equals("put-if-absent")
+                                    && some(NULL, MISSING)
+                                    && some(VALUE, ECHO, OTHER_NUMBER)
+                                    && !some(FALSE);
+                    add(
+                            previous ? Weight.STRONG : Weight.USUAL,
                             "=old",
                             !some(DONE, REFUSED)
-                                    && some(VALUE, OTHER_NUMBER)
-                                    && (table.f.equals("cas") || some(NULL)));
+                                    && (previous
+                                            || (some(VALUE, OTHER_NUMBER)
+                                                    && (table.f.equals("cas") || some(NULL)))));
                     // Answers that are all 1, or all 0, say done or refused, even if that is a
                     // value.
                     boolean binary = some(ZERO, ONE) && !some(OTHER_NUMBER);

@@ -69,6 +69,7 @@ public enum Status implements Meaning {
             Pattern.compile("(?i)(precondition|conditional.?check).?failed");
     private static final Pattern INTEGER =
             Pattern.compile("(?:\\(integer\\) |:)?(-?\\d{1,18})(?:\\.0+)?");
+    private static final Pattern WORD = Pattern.compile("(?i)(?!(true|false|yes|no)$)[a-z]{2,13}");
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
 
     /// A word in lower case, with only its letters and digits.
@@ -172,6 +173,15 @@ public enum Status implements Meaning {
                 yield number.matches() ? Long.valueOf(number.group(1)) : text;
             }
         };
+    }
+
+    /// Whether a text says only what came of an operation, as `ok`, `fail` and `unknown` do. `true` and `no` may be answers.
+    public static boolean isOutcomeWord(String text) {
+        return WORD.matcher(text).matches()
+                && switch (answer(text)) {
+                    case DONE, REFUSED, UNKNOWN -> true;
+                    case MISMATCH, ABSENT, UNCLEAR -> false;
+                };
     }
 
     /// Whether the answer of a read is an error.

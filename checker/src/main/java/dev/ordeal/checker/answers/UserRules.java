@@ -50,8 +50,6 @@ public final class UserRules {
                             "unknown",
                             Status.UNKNOWN));
 
-    private static final String SOME_FIELD = "FIELD";
-
     /// How all bare answers are read; empty if the user does not say.
     String convention = "";
 
@@ -122,6 +120,11 @@ public final class UserRules {
         return fields.contains(field) || sides.containsKey(field);
     }
 
+    /// Whether the user says that a bare answer is the value, or which field has it.
+    public boolean namesTheValue() {
+        return convention.equals("value") || roles.containsValue("value");
+    }
+
     @Nullable Status outcome(String path, @Nullable Object answer) {
         Map<String, Status> named = outcomes.get(path);
         return named == null || !Wrapping.isScalar(answer) ? null : named.get(spelling(answer));
@@ -149,66 +152,5 @@ public final class UserRules {
         inner.forEach((name, part) ->
                 parts(part).forEach((path, leaf) -> parts.put(name + "." + path, leaf)));
         return parts;
-    }
-
-    /// Whether advice leaves the choice of a field to the user.
-    public static boolean isVague(String advice) {
-        return advice.contains(SOME_FIELD);
-    }
-
-    /// The rules that could explain an answer that the table does not have.
-    static String advice(String f, Row row, Request request, @Nullable Object answer) {
-        String whole =
-                "--answers "
-                        + f
-                        + (row.shows()
-                                ? "=value if it is the value"
-                                : "=ignored if every answer means that it was done");
-        if (Wrapping.isScalar(answer)) {
-            return advice(f, answer) + ", or " + whole;
-        }
-        Map<String, @Nullable Object> parts = parts(answer);
-        if (!row.shows() && parts.get("rows") instanceof List) {
-            return "--answers %s.rows.0=done if a row means done, or %s".formatted(f, whole);
-        }
-        if (row == Row.CAS && parts.containsKey("header")) {
-            return "--answers %s.succeeded=done if that field is left out where it is false, as by etcd"
-                    .formatted(f);
-        }
-        for (Map.Entry<String, @Nullable Object> field : parts.entrySet()) {
-            if (Wrapping.isScalar(field.getValue())
-                    && Fields.status(field.getKey(), field.getValue()) == Status.UNCLEAR) {
-                return advice(f + "." + field.getKey(), field.getValue());
-            }
-        }
-        parts.keySet().removeIf(name -> Fields.isStatus(name, true));
-        parts.values()
-                .removeIf(part ->
-                        row == Row.ELEMENTS
-                                ? !(part instanceof List)
-                                : !Wrapping.isScalar(part) || (part == null && row == Row.SUM));
-        String path =
-                parts.keySet().stream()
-                        .filter(name ->
-                                row.shows()
-                                        ? request.isValue(parts.get(name))
-                                        : parts.get(name) instanceof Boolean)
-                        .findFirst()
-                        .orElse(parts.size() == 1 ? parts.keySet().iterator().next() : SOME_FIELD);
-        Object part = parts.get(path);
-        if (row == Row.READ && parts.get("valid") instanceof Boolean) {
-            return "--answers %1$s.%2$s=value,%1$s.valid=found if it is a nullable column of Go, or %3$s"
-                    .formatted(f, path, whole);
-        }
-        String role =
-                part instanceof Boolean && !row.shows()
-                        ? "done if true means done (or =refused, =ignored)"
-                        : "value if that field has the answer";
-        return "--answers %s.%s=%s, or %s".formatted(f, path, role, whole);
-    }
-
-    private static String advice(String subject, @Nullable Object answer) {
-        return "--answers %s=%s:done (or :refused, :failed, :absent, :unknown)"
-                .formatted(subject, spelling(answer));
     }
 }

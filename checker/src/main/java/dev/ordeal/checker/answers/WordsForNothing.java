@@ -14,7 +14,7 @@ public final class WordsForNothing {
     /// Parts of errors that say that the key is missing, and not a host or a table.
     private static final Pattern MISSING_KEY =
             Pattern.compile(
-                    "(?i)\\b(KeyError|no.?such.?(key|element)|NoNode|no (rows|documents) in result|(record|leveldb:|pebble:) not found|code = NotFound|zk: node does not exist|cache.?miss|404:? not found|key( \\S+)?.?(not.?found|does not exist))");
+                    "(?i)\\b(KeyError|(no.?such.?(key|element)|NoNode)(s|Error|Exception)?(?![a-z])|no (rows|documents) in result|(record|leveldb:|pebble:) not found|code = NotFound|zk: node does not exist|cache.?miss|404:? not found|key( \\S+)?.?(not.?found|does not exist))");
 
     private WordsForNothing() {}
 

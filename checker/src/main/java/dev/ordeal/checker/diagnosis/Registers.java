@@ -98,12 +98,16 @@ record Registers(Core core) {
                 : Optional.empty();
     }
 
-    /// Whether this is what objects usually hold at first, and nobody had written when the read began.
+    /// Whether this is what objects usually hold at first, and before the read began, nobody had written, or found the object absent.
     private boolean mayHaveBegunAs(Object value, Operation reader) {
         return Set.of(0L, "", "0", false, List.of(), Map.of()).contains(value)
                 && core.ofTheSameObject()
                         .filter(it -> core.before(it, reader) && Core.answered(it))
-                        .allMatch(it -> left(it).isEmpty());
+                        .allMatch(it ->
+                                left(it).isEmpty()
+                                        && !(read(it)
+                                                && Core.seen(it)
+                                                        .equals(Optional.of(Absent.ABSENT))));
     }
 
     /// Finds two compare-and-sets that replaced the same value.

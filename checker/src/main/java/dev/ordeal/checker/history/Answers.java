@@ -8,13 +8,13 @@ import dev.ordeal.checker.answers.ReturnLine;
 import dev.ordeal.checker.answers.Row;
 import dev.ordeal.checker.answers.SecondReading;
 import dev.ordeal.checker.answers.Status;
+import dev.ordeal.checker.answers.UnclearAnswer;
 import dev.ordeal.checker.answers.UserRules;
 import dev.ordeal.checker.history.HistoryBuilder.Columns;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -51,7 +51,7 @@ final class Answers {
     private final Map<String, AnswerTable> tables = new LinkedHashMap<>();
     private final Map<Integer, Status> errors = new HashMap<>();
     private final Map<Integer, Boolean> wrappingFields = new HashMap<>();
-    private final Map<String, String> unclear = new LinkedHashMap<>();
+    private final Map<String, UnclearAnswer> unclear = new LinkedHashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
     /// By key: the earliest return of a write that was done.
@@ -344,21 +344,14 @@ final class Answers {
         /// A model of somebody else gets such an answer as it is.
         private void unclear() {
             if (vocabulary.replies().containsKey(f)) {
-
-                String advice = table.advice(this, values.get(columns.result[i]));
-                // A later answer may show which field matters.
-                String first = unclear.get(f);
-                if (first == null || (UserRules.isVague(first) && !UserRules.isVague(advice))) {
-                    unclear.put(
-                            f,
-                            String.format(
-                                    Locale.ROOT,
-                                    "%s: %s answered %.200s, whose meaning is unknown: add %s",
-                                    columns.place(i),
-                                    f,
-                                    answer(),
-                                    advice));
-                }
+                String sentence =
+                        "%s: %s answered %.200s, whose meaning is unknown"
+                                .formatted(columns.place(i), f, answer());
+                unclear.merge(
+                        f,
+                        new UnclearAnswer(
+                                sentence, table.advice(this, values.get(columns.result[i]))),
+                        UnclearAnswer::and);
                 ended(HistoryBuilder.UNKNOWN, Values.NONE, "unclear answer");
             }
         }
@@ -463,6 +456,11 @@ final class Answers {
                 return pair.getFirst();
             }
             return f.equals("put-if-absent") ? null : argument();
+        }
+
+        @Override
+        public boolean hasStrictTypes() {
+            return how.strictTypes();
         }
 
         @Override

@@ -153,7 +153,9 @@ public final class Before extends HistoryCopy {
     }
 
     /// Databases answer numbers as texts.
-    private static boolean same(@Nullable Object a, @Nullable Object b) {
-        return Objects.toString(a).equals(Objects.toString(b));
+    private boolean same(@Nullable Object a, @Nullable Object b) {
+        return history.hasStrictTypes()
+                ? copy.values().of(a) == copy.values().of(b)
+                : Objects.toString(a).equals(Objects.toString(b));
     }
 }

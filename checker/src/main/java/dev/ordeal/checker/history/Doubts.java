@@ -1,6 +1,7 @@
 package dev.ordeal.checker.history;
 
 import dev.ordeal.checker.answers.SecondReading;
+import dev.ordeal.checker.answers.UnclearAnswer;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class Doubts {
     static final Doubts NONE = new Doubts(Map.of(), List.of(), null, null);
 
-    /// By operation: a sentence about its first answer that neither the table nor the user explains.
-    private final Map<String, String> unclear;
+    /// By operation: its first answer that neither the table nor the user explains.
+    private final Map<String, UnclearAnswer> unclear;
 
     private final List<SecondReading> readings;
 
@@ -27,7 +28,7 @@ public final class Doubts {
     private final @Nullable History recorded;
 
     Doubts(
-            Map<String, String> unclear,
+            Map<String, UnclearAnswer> unclear,
             List<SecondReading> readings,
             @Nullable Function<UnaryOperator<Import>, History> again,
             @Nullable History recorded) {
@@ -37,9 +38,19 @@ public final class Doubts {
         this.again = again;
     }
 
-    /// Sentences about answers of an unknown meaning, each with its line and the option to add. Their outcomes are unknown.
+    /// Sentences about answers of an unknown meaning, each with its line. Their outcomes are unknown.
     public List<String> unclear() {
+        return unclear.values().stream().map(UnclearAnswer::sentence).toList();
+    }
+
+    /// The same answers, with the rules that could explain them.
+    public List<UnclearAnswer> unclearAnswers() {
         return List.copyOf(unclear.values());
+    }
+
+    /// The history as it is read with these further rules of `--answers`.
+    public History withAnswers(String... rules) {
+        return Objects.requireNonNull(again).apply(how -> how.withAnswers(rules));
     }
 
     public List<SecondReading> readings() {
@@ -48,7 +59,7 @@ public final class Doubts {
 
     /// The history under some of these readings.
     public History under(List<SecondReading> chosen) {
-        return Objects.requireNonNull(again).apply(how -> how.withAnswers(rules(chosen)));
+        return withAnswers(rules(chosen));
     }
 
     private static String[] rules(List<SecondReading> chosen) {
@@ -85,7 +96,7 @@ public final class Doubts {
     }
 
     Doubts without(Collection<String> operations) {
-        Map<String, String> kept = new LinkedHashMap<>(unclear);
+        Map<String, UnclearAnswer> kept = new LinkedHashMap<>(unclear);
         kept.keySet().removeAll(operations);
         return new Doubts(kept, readings, again, recorded);
     }

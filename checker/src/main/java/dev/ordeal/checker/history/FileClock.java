@@ -44,7 +44,8 @@ public record FileClock(String field, long unitNanos, long originNanos, List<Str
 
     /// Makes a clock for a file whose events have a field with their time: `time`, or else the first other usual name.
     public static FileClock of(Path file, Import how) throws IOException {
-        String head = Histories.head(file);
+        FieldRoles roles = new FieldRoles(how.fields());
+        String head = roles.isEmpty() ? Histories.head(file) : roles.inEdn(Histories.head(file));
         Map<String, List<Object>> times = new LinkedHashMap<>();
         Matcher matcher = FIELD.matcher(head);
         while (matcher.find() && matcher.end() < head.length()) {

@@ -25,4 +25,9 @@ public interface ForeignFormats {
 
     /// Reads the origins of the JSON objects of one file.
     Function<Map<String, @Nullable Object>, Origin> origins();
+
+    /// Whether readers take the fields with these plain names for the same thing, as `op` and `kind`.
+    default boolean haveSameRole(String name, String other) {
+        return name.equals(other);
+    }
 }

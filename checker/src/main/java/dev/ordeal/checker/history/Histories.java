@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +77,9 @@ public final class Histories {
 
     /// Reads a history in the given format, with these settings for what the format leaves open.
     public static History read(Path file, HistoryFormat format, Import how) {
+        if (RenamedFile.isNeeded(file, how.fields())) {
+            return readRenamed(file, format, how);
+        }
         List<Path> joined = ClientFiles.in(file);
         try (PlainFile plain = joined.isEmpty() ? PlainFile.of(file) : PlainFile.joined(joined)) {
             plain.requireUtf8();
@@ -94,9 +98,36 @@ public final class Histories {
         }
     }
 
+    private static History readRenamed(Path file, HistoryFormat format, Import how) {
+        List<String> notes = new ArrayList<>();
+        try (PlainFile renamed = RenamedFile.of(file, how.fields(), notes::add)) {
+            boolean sorted = how.sorted() || Files.isDirectory(file);
+            History history =
+                    read(renamed.path(), format, how.withFields(List.of()).withSorted(sorted));
+            for (String note : notes) {
+                history = history.noted(note);
+            }
+            return history;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /// Writes a history in our own format or as Jepsen's EDN, where a tuple has the key and the value; the others can only be read.
     public static void write(History history, Path file, HistoryFormat format) {
         format.write(history, file);
+    }
+
+    /// Recognizes the format of a file whose fields have [names of their own][Import#fields].
+    public static HistoryFormat sniff(Path file, List<String> fields) {
+        if (!RenamedFile.isNeeded(file, fields)) {
+            return sniff(file);
+        }
+        try (PlainFile renamed = RenamedFile.of(file, fields, note -> {})) {
+            return sniff(renamed.path());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Recognizes the format of a file, or throws a [HistoryFormatException].
@@ -127,7 +158,7 @@ public final class Histories {
         throw new HistoryFormatException(
                 1,
                 TABLE.matcher(beginning.firstLine()).matches()
-                        ? "is a table, which is not read without names for its columns, such as client, op, key, value, start, end"
+                        ? "is a table, which is not read without names for its columns, such as client, op, key, value, start, end: name its own with --fields COLUMN=op,COLUMN=start"
                         : "looks like no known format: name it with --format, one of "
                                 + String.join(", ", Formats.names()));
     }
@@ -135,6 +166,12 @@ public final class Histories {
     /// Recognizes the format of a file while a folder is searched; empty for what is no history or cannot be read.
     public static Optional<HistoryFormat> recognized(Path file) {
         try {
+            // Jepsen's verdict quotes operations.
+            if (file.endsWith("results.edn")
+                    && (Files.exists(file.resolveSibling("history.edn"))
+                            || head(file).contains(":valid?"))) {
+                return Optional.empty();
+            }
             HistoryFormat format = sniff(file);
             boolean operations = List.of(Formats.OPERATIONS, Formats.ETCD).contains(format);
             return Optional.of(format)
@@ -144,8 +181,17 @@ public final class Histories {
         }
     }
 
-    /// The beginning of a file with at least the whole first line, however long its values are.
+    /// The beginning of a file; that of a table as JSON objects.
     static String head(Path file) {
+        try {
+            return tableAsObjects(rawHead(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The beginning of a file with at least the whole first line, however long its values are.
+    static String rawHead(Path file) {
         StringBuilder head = new StringBuilder();
         char[] some = new char[1 << 13];
         boolean line = false;
@@ -159,7 +205,7 @@ public final class Histories {
                 head.append(some, 0, read);
                 line |= head.indexOf("\n", head.length() - read) >= 0;
             }
-            return tableAsObjects(head.toString());
+            return head.toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -199,6 +199,11 @@ public final class History {
         return columns.timed;
     }
 
+    /// Whether it was read with [Import#strictTypes].
+    public boolean hasStrictTypes() {
+        return columns.how.strictTypes();
+    }
+
     public long endNanos() {
         return columns.endNanos;
     }

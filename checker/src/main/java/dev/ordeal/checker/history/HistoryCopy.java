@@ -7,6 +7,7 @@ class HistoryCopy {
 
     HistoryCopy(History history) {
         this.history = history;
+        copy.columns.how = Import.USUAL.withStrictTypes(history.hasStrictTypes());
     }
 
     /// Copies what happens at a rank.

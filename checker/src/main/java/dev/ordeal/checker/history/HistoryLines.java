@@ -85,7 +85,10 @@ final class HistoryLines {
     private final boolean own;
 
     private final int mismatch = names.ofText("mismatch");
-    private final Map<Integer, Said> errors = new HashMap<>();
+
+    /// The first line that each note is about.
+    private final Map<String, Long> lineNotes = new LinkedHashMap<>();
+
     private boolean nils;
     private long events;
     private long latest = Line.NO_TIME;
@@ -110,6 +113,11 @@ final class HistoryLines {
     void untimed() {
         events++;
         timed = false;
+    }
+
+    /// Leaves out a line of type `info` that has neither a process nor an operation, as test harnesses write them.
+    void remark(long line) {
+        lineNotes.putIfAbsent("lines of type info without process and f were left out", line);
     }
 
     void add(Line line, String type) {
@@ -177,6 +185,13 @@ final class HistoryLines {
         if (line.others == null) {
             return null;
         }
+        if (!columns.verbatim
+                && type.equals("ok")
+                && line.others.entrySet().removeIf(field -> isOverruledError(line, f, field))) {
+            lineNotes.putIfAbsent(
+                    "operations of type ok were taken as done, although they have an error",
+                    line.number);
+        }
         Map<String, Boolean> known = keptFields.computeIfAbsent(f, first -> new HashMap<>());
         line.others
                 .entrySet()
@@ -194,6 +209,22 @@ final class HistoryLines {
             line.error = names.ofText("not found");
         }
         return others;
+    }
+
+    /// The type `ok` says that an operation was done; its error may be that of an earlier attempt. But "not found" is the answer of a
+    /// read that has no other.
+    private boolean isOverruledError(
+            Line line, String f, Map.Entry<String, @Nullable Object> field) {
+        String name = Fields.plainName(field.getKey());
+        if (!Fields.isError(name) || isNamed(f, name)) {
+            return false;
+        }
+        Said error = Said.error(field.getValue());
+        boolean needsAnswer =
+                how.vocabulary().denial(f) == Denial.NOTHING
+                        && line.value <= Values.ABSENT
+                        && line.result <= Values.ABSENT;
+        return error != Said.DONE && !(error == Said.ABSENT && needsAnswer);
     }
 
     /// Decides about a field at its first sight, and notes an unknown one.
@@ -304,13 +335,22 @@ final class HistoryLines {
         boolean ordered = line.index >= 0 && line.index > lastIndex;
         lastIndex = line.index;
         long slip = ordered ? MAX_INDEXED_SLIP_NANOS : SLIP_NANOS;
-        if (line.time < latest && (ordered || !own) && (begins || latest - line.time <= slip)) {
+        if (line.time < latest
+                && (ordered || !own)
+                && (begins || latest - line.time <= slip || followsItsCall(line))) {
             slips++;
             builder.separate();
         } else {
             latest = line.time;
         }
         return latest;
+    }
+
+    /// Whether a return is stamped after its call. It has then only waited to be written. In the logs of several clients, one after the
+    /// other, the call would have been too early as well.
+    private boolean followsItsCall(Line line) {
+        int open = builder.openOperation(line.process);
+        return open >= 0 && line.time >= columns.invoked[open];
     }
 
     private int complete(Line line, long time, String type, String f) {
@@ -336,8 +376,7 @@ final class HistoryLines {
                 switch (type) {
                     case "ok" -> HistoryBuilder.OK;
                     case "fail" -> observed ? HistoryBuilder.OBSERVED : HistoryBuilder.FAILED;
-                    case "info" ->
-                            foundNothing(line, f) ? HistoryBuilder.FAILED : HistoryBuilder.UNKNOWN;
+                    case "info" -> HistoryBuilder.UNKNOWN;
                     default ->
                             throw new HistoryFormatException(
                                     "type \"" + type + "\" is none of invoke, ok, fail, info");
@@ -358,16 +397,6 @@ final class HistoryLines {
         return operation;
     }
 
-    /// Whether a read ended with an error that is an answer, as where clients record every exception as unknown.
-    private boolean foundNothing(Line line, String f) {
-        return line.error >= 0
-                && !columns.verbatim
-                && READS.contains(f)
-                && how.vocabulary().replies().containsKey(f)
-                && errors.computeIfAbsent(line.error, error -> Said.error(names.get(error)))
-                        == Said.ABSENT;
-    }
-
     /// Whether a failure says that the operation found another value than it expected.
     private boolean observes(Line line, String f) {
         return (f.equals("cas") || f.equals("declare"))
@@ -386,6 +415,7 @@ final class HistoryLines {
             builder.note("a read of nil was taken as " + meaning);
         }
         operations.notes().forEach(builder::note);
+        lineNotes.forEach((note, line) -> builder.note(note + "; the first is in line " + line));
         columns.how = how;
         if (coarse) {
             builder.noteCoarseTimes();

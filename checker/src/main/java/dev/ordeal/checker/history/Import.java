@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param model the name of the model that will judge the history, for formats with more than every model needs; may be empty
 /// @param vocabulary of that model
 /// @param answers what the user says that answers mean: `cas=0:done`
+/// @param fields what the user says that fields are: `op_type=op`
+/// @param strictTypes whether the number 5 and the text `"5"` are different values and keys
 public record Import(
         boolean nilIsUnknown,
         boolean tuples,
@@ -24,13 +26,40 @@ public record Import(
         List<String> operations,
         String model,
         Vocabulary vocabulary,
-        List<String> answers) {
+        List<String> answers,
+        List<String> fields,
+        boolean strictTypes) {
     /// The default settings: nil is absent, and nothing else is special.
     public static final Import USUAL = new Import(false, false, false);
 
     public Import {
         operations = List.copyOf(operations);
         answers = List.copyOf(answers);
+        fields = List.copyOf(fields);
+    }
+
+    public Import(
+            boolean nilIsUnknown,
+            boolean tuples,
+            boolean refusals,
+            @Nullable TimeUnits unit,
+            boolean sorted,
+            List<String> operations,
+            String model,
+            Vocabulary vocabulary,
+            List<String> answers) {
+        this(
+                nilIsUnknown,
+                tuples,
+                refusals,
+                unit,
+                sorted,
+                operations,
+                model,
+                vocabulary,
+                answers,
+                List.of(),
+                false);
     }
 
     public Import(
@@ -86,7 +115,17 @@ public record Import(
 
     public Import withNilUnknown(boolean unknown) {
         return new Import(
-                unknown, tuples, refusals, unit, sorted, operations, model, vocabulary, answers);
+                unknown,
+                tuples,
+                refusals,
+                unit,
+                sorted,
+                operations,
+                model,
+                vocabulary,
+                answers,
+                fields,
+                strictTypes);
     }
 
     public Import withTuples(boolean keyed) {
@@ -99,7 +138,9 @@ public record Import(
                 operations,
                 model,
                 vocabulary,
-                answers);
+                answers,
+                fields,
+                strictTypes);
     }
 
     public Import withRefusals(boolean observed) {
@@ -112,7 +153,9 @@ public record Import(
                 operations,
                 model,
                 vocabulary,
-                answers);
+                answers,
+                fields,
+                strictTypes);
     }
 
     public Import withUnit(@Nullable TimeUnits times) {
@@ -125,7 +168,9 @@ public record Import(
                 operations,
                 model,
                 vocabulary,
-                answers);
+                answers,
+                fields,
+                strictTypes);
     }
 
     public Import withSorted(boolean byTime) {
@@ -138,12 +183,24 @@ public record Import(
                 operations,
                 model,
                 vocabulary,
-                answers);
+                answers,
+                fields,
+                strictTypes);
     }
 
     public Import withOperations(List<String> names) {
         return new Import(
-                nilIsUnknown, tuples, refusals, unit, sorted, names, model, vocabulary, answers);
+                nilIsUnknown,
+                tuples,
+                refusals,
+                unit,
+                sorted,
+                names,
+                model,
+                vocabulary,
+                answers,
+                fields,
+                strictTypes);
     }
 
     public Import withModel(String name) {
@@ -156,12 +213,24 @@ public record Import(
                 operations,
                 name,
                 vocabulary,
-                answers);
+                answers,
+                fields,
+                strictTypes);
     }
 
     public Import withVocabulary(Vocabulary words) {
         return new Import(
-                nilIsUnknown, tuples, refusals, unit, sorted, operations, model, words, answers);
+                nilIsUnknown,
+                tuples,
+                refusals,
+                unit,
+                sorted,
+                operations,
+                model,
+                words,
+                answers,
+                fields,
+                strictTypes);
     }
 
     /// Adds rules as `--answers` takes them: `"put=ignored,cas=0:done"`.
@@ -177,7 +246,40 @@ public record Import(
                 operations,
                 model,
                 vocabulary,
-                joined);
+                joined,
+                fields,
+                strictTypes);
+    }
+
+    /// Sets the rules of `--fields`, such as `op_type=op`.
+    public Import withFields(List<String> rules) {
+        return new Import(
+                nilIsUnknown,
+                tuples,
+                refusals,
+                unit,
+                sorted,
+                operations,
+                model,
+                vocabulary,
+                answers,
+                rules,
+                strictTypes);
+    }
+
+    public Import withStrictTypes(boolean strict) {
+        return new Import(
+                nilIsUnknown,
+                tuples,
+                refusals,
+                unit,
+                sorted,
+                operations,
+                model,
+                vocabulary,
+                answers,
+                fields,
+                strict);
     }
 
     /// The answer for a missing key.

@@ -27,7 +27,7 @@ public final class InModelsWords extends HistoryCopy {
         for (int rank = 0; rank < operationAt.length; rank++) {
             words.event(rank, operationAt[rank]);
         }
-        words.copy.columns.how = how;
+        words.copy.columns.how = how.withStrictTypes(how.strictTypes() || history.hasStrictTypes());
         words.copy.columns.verbatim = history.columns.verbatim;
         words.copy.columns.line = history.columns.line;
         words.copy.columns.others = history.columns.others;

@@ -16,13 +16,14 @@ public final class JepsenEvents {
     /// The fields that are used, and others that Jepsen writes.
     private static final Set<String> FIELDS =
             Set.of(
-                    "type,process,f,value,result,time,index,key,error,node,command,version,observed,exception,debug,final?"
+                    "type,process,f,value,result,time,index,key,error,node,command,version,exception,debug,final?"
                             .split(",", -1));
 
     private final HistoryLines lines;
     private final HistoryBuilder builder;
     private final Import how;
     private final FileClock clock;
+    private final FieldRoles roles;
 
     /// The lines to sort, kept until the last one has been read.
     private final List<Waiting> waiting = new ArrayList<>();
@@ -37,6 +38,7 @@ public final class JepsenEvents {
     public JepsenEvents(Import how, FileClock clock) {
         this.how = how;
         this.clock = clock;
+        this.roles = new FieldRoles(how.fields());
         this.lines = new HistoryLines(how, clock, false);
         this.builder = lines.builder;
     }
@@ -44,7 +46,25 @@ public final class JepsenEvents {
     /// Adds one line of Jepsen's history.
     public void add(long line, Map<?, ?> operation) {
         HistoryFormatException.within(
-                line, how.sorted() ? () -> wait(line, operation) : () -> take(line, operation));
+                line,
+                () -> {
+                    Map<?, ?> renamed = roles.isEmpty() ? operation : roles.apply(operation);
+                    if (isRemark(renamed)) {
+                        lines.remark(line);
+                    } else if (how.sorted()) {
+                        wait(line, renamed);
+                    } else {
+                        take(line, renamed);
+                    }
+                });
+    }
+
+    private static boolean isRemark(Map<?, ?> line) {
+        return line.get("process") == null
+                && line.get("f") == null
+                && line.get("type") instanceof String type
+                && type(type).equals("info")
+                && !isTransaction(line.get("value"));
     }
 
     private void wait(long line, Map<?, ?> operation) {
@@ -65,6 +85,8 @@ public final class JepsenEvents {
         operation.forEach((field, content) -> {
             if (content instanceof Fields fields) {
                 fields.all().forEach(line::other);
+            } else if ("observed".equals(field) && content instanceof Boolean observed) {
+                line.observed = observed;
             } else if (!FIELDS.contains(String.valueOf(field)) && !clock.field().equals(field)) {
                 line.other(String.valueOf(field), content);
             }
@@ -104,12 +126,12 @@ public final class JepsenEvents {
                             ? builder.values().of(operation.get("result"))
                             : Values.NONE;
 
-            line.observed = Boolean.TRUE.equals(operation.get("observed"));
             line.command = operation.get("command") instanceof String command ? command : null;
             Object error = operation.get("error");
             line.error = error == null ? Line.UNSEEN : names.ofText(error.toString());
-            if (operation.get("node") instanceof String node) {
-                line.node = names.ofText(node);
+            Object node = operation.get("node");
+            if (node instanceof String || node instanceof Number) {
+                line.node = names.ofText(node.toString());
             }
             if (operation.get("version") instanceof Long version && version < Long.MAX_VALUE) {
                 line.version = version;
@@ -159,7 +181,10 @@ public final class JepsenEvents {
 
     private static HistoryFormatException missing(String field) {
         return new HistoryFormatException(
-                "has no :" + field + ": every operation needs process, type, f and value");
+                "has no :"
+                        + field
+                        + ": every operation needs process, type, f and value; if it has another name, add --fields NAME="
+                        + field);
     }
 
     /// Says that answers are as a client printed them, so that words and wrappings are read also where the model is unknown.
@@ -172,6 +197,7 @@ public final class JepsenEvents {
     }
 
     public History history() {
+        roles.unusedRules().forEach(this::note);
         Stream<Long> known = waiting.stream().map(one -> index(one.operation));
         List<Long> numbers = Stream.concat(Stream.of(-1L), known).toList();
         boolean numbered = numbers.equals(numbers.stream().distinct().sorted().toList());

@@ -90,10 +90,14 @@ final class JsonlReader {
             }
         }
         String type = line.type;
+        if ("info".equals(type) && line.process == Line.UNSEEN && line.f == Line.UNSEEN) {
+            lines.remark(number);
+            return;
+        }
         if (type == null || line.process == Line.UNSEEN || line.f == Line.UNSEEN) {
             String missing = line.process == Line.UNSEEN ? "process" : "f";
             throw new HistoryFormatException(
-                    "has no \"%s\": every line needs process, type and f, or for a whole operation its times, as \"start\" and \"end\""
+                    "has no \"%s\": every line needs process, type and f, or for a whole operation its times, as \"start\" and \"end\"; --fields says which of yours they are"
                             .formatted(type == null ? "type" : missing));
         }
         if (line.nemesis && line.value != Values.NONE) {
@@ -133,7 +137,11 @@ final class JsonlReader {
 
             case "error" ->
                     line.error = columns.names.ofText(String.valueOf(JsonObjects.value(json)));
-            case "node" -> line.node = name(field);
+            case "node" ->
+                    line.node =
+                            json.currentToken().isNumeric()
+                                    ? columns.names.ofText(json.getText())
+                                    : name(field);
             case "command" -> line.command = text(field);
             case "version" -> {
                 line.version = JsonObjects.isLong(json) ? json.getLongValue() : -1;
@@ -142,10 +150,11 @@ final class JsonlReader {
                 }
             }
             case "observed" -> {
-                if (!json.currentToken().isBoolean()) {
-                    throw wrongType(field, "true or false");
+                if (json.currentToken().isBoolean()) {
+                    line.observed = json.getBooleanValue();
+                } else {
+                    line.other(field, JsonObjects.value(json));
                 }
-                line.observed = json.getBooleanValue();
             }
             case "index" -> {
                 line.index = JsonObjects.isLong(json) ? json.getLongValue() : line.index;

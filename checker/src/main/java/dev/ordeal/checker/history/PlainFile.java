@@ -208,11 +208,11 @@ record PlainFile(Path path, boolean copied) implements AutoCloseable {
                 });
     }
 
-    private interface Content {
+    interface Content {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    private static PlainFile copy(Content content) throws IOException {
+    static PlainFile copy(Content content) throws IOException {
         PlainFile plain = new PlainFile(Files.createTempFile("ordeal-history-", ".txt"), true);
         try (OutputStream out = Files.newOutputStream(plain.path)) {
             content.writeTo(out);

@@ -14,7 +14,7 @@ import java.util.Set;
 /// Takes a value that was read for the one that was written, if they differ only in their spelling: the text `"5"` and the number 5, or
 /// `(nil)` and nothing. JSON, SQL and many stores turn one into the other, which is no violation. Where both were written to a key, they stay
 /// as they are; but a store that increments a key decides itself what it keeps there, so that they are one, unless its answers have both
-/// too. The keys `7` and `"7"` are one.
+/// too. The keys `7` and `"7"` are one. [Import#strictTypes] keeps all numbers and texts apart.
 final class Spellings {
     /// Operations whose answers are numbers or tokens, and no values.
     private static final Set<String> COUNTS =
@@ -64,7 +64,9 @@ final class Spellings {
     /// Changes keys and results, and returns notes about what was spelled otherwise.
     static List<String> unify(Columns columns) {
         Spellings spellings = new Spellings(columns);
-        spellings.unifyKeys();
+        if (!columns.how.strictTypes()) {
+            spellings.unifyKeys();
+        }
         if (spellings.readsOthers()) {
             spellings.unifyResults();
         }
@@ -225,6 +227,9 @@ final class Spellings {
     }
 
     private int other(int value, int spelled) {
+        if (columns.how.strictTypes()) {
+            return value;
+        }
         respelled |= value != spelled;
         return spelled;
     }

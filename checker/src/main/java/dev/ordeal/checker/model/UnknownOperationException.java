@@ -7,7 +7,7 @@ public final class UnknownOperationException extends IllegalArgumentException {
     /// @param f the unknown operation
     public UnknownOperationException(Model<?> model, String f) {
         super(
-                "the model %s has no operation \"%s\"%s: choose another model with --model, or say which operation it is, as in --operations set=put"
+                "the model %s has no operation \"%s\"%s: choose another model with --model, or say which operation it is with --operations %2$s=NAME"
                         .formatted(model.name(), f, known(model)));
     }
 

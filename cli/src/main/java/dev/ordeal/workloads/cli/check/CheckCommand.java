@@ -147,6 +147,7 @@ public final class CheckCommand extends OrdealCommand {
         }
         new Engines().require("engine", engine);
         files.validate();
+        paths.forEach(files::requireSearchable);
         Optional<String> check = promise.check();
         if (!engine.equals(Linearizability.AUTO) && check.isPresent() && !promise.linearizable()) {
             throw new WrongArgument("--engine is only for histories that must be linearizable");

@@ -82,6 +82,19 @@ final class HistoryFiles implements Serializable {
     private List<String> operations = List.of();
 
     @Option(
+            names = "--fields",
+            paramLabel = "RULES",
+            split = ",",
+            description =
+                    "What fields or columns with names of your own are: op_type=op,sent=value,got=result. The roles are client, op, type, key, value, expected, new, result, status, error, time, start, end, duration, version, node, index and ignored.")
+    private List<String> fields = List.of();
+
+    @Option(
+            names = "--strict-types",
+            description = "Treat the number 5 and the text \"5\" as different values and keys.")
+    private boolean strictTypes;
+
+    @Option(
             names = "--answers",
             paramLabel = "RULES",
             split = ",",
@@ -139,6 +152,14 @@ final class HistoryFiles implements Serializable {
         }
     }
 
+    /// The search of a directory knows only the usual names of fields, and would judge the files of one history one by one.
+    void requireSearchable(Path path) {
+        WrongArgument.when(
+                !fields.isEmpty() && Files.isDirectory(path),
+                "--fields is for files, and %s is a directory: name its files, or join those of one history with  cat FILE… | ordeal check - --sort",
+                path);
+    }
+
     /// Why the files of a folder are not judged; empty if they are one history.
     Optional<String> doubt(Path folder) {
         String sentence =
@@ -160,6 +181,8 @@ final class HistoryFiles implements Serializable {
                         ignored,
                         clockSkew,
                         answers,
+                        fields,
+                        strictTypes,
                         join)
                 .map(String::valueOf)
                 .collect(joining(" "));
@@ -193,7 +216,9 @@ final class HistoryFiles implements Serializable {
 
     private History readFile(Path file, String check) {
         HistoryFormat known =
-                format == null ? Histories.sniff(file) : Formats.named(format).orElseThrow();
+                format == null
+                        ? Histories.sniff(file, fields)
+                        : Formats.named(format).orElseThrow();
         if (!known.leavesOpen() && (nil != null || refusals)) {
             throw new HistoryFormatException(
                     0,
@@ -207,6 +232,8 @@ final class HistoryFiles implements Serializable {
                         .withUnit(
                                 Optional.ofNullable(unit).flatMap(TimeUnits::labelled).orElse(null))
                         .withSorted(sorted)
+                        .withFields(fields)
+                        .withStrictTypes(strictTypes)
                         .withOperations(named())
                         .withAnswers(answers.toArray(String[]::new))
                         .withVocabulary(KnownOperations.of(check))
