@@ -58,7 +58,7 @@ END
   rm -rf "$samples"
 }
 
-# train_runs CLASS-PATH ARCHIVE: a second archive beside that one, with what plans, judges and reports a run in virtual time.
+# train_runs CLASS-PATH ARCHIVE: a second archive beside that one, with what plans, judges and reports a run.
 train_runs() { train "$1" "$2.runs" -Dordeal.training.runs=true; }
 
 # overridden OPTION: whether the user's options, in $asked, set this -XX option too, or conflict with it.
@@ -96,8 +96,10 @@ start() {
   # A run in virtual time happens in another JVM. This one only plans it and judges a short history, which the second compiler never repays.
   case "$* " in
     'explore '* | 'bench virtual '* | 'run '*--cluster[\ =]virtual\ * | 'run '*--cluster[\ =]*jvm\ *)
-      tuning='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
-      if [ -s "$classes.runs" ]; then classes=$classes.runs; fi ;;
+      tuning='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
+  esac
+  case "$* " in
+    'explore '* | 'bench virtual '* | 'run '*) if [ -s "$classes.runs" ]; then classes=$classes.runs; fi ;;
   esac
   # Huge pages, where Linux gives them to whoever asks.
   { read -r pages < /sys/kernel/mm/transparent_hugepage/enabled; } 2> /dev/null || pages='[never]'

@@ -11,12 +11,18 @@ import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /// An archive of the classes that a node loads, with which it starts in half the time. Faults wait for a killed node to come back, so
-/// without the archive a short run does not get through its plan. It is made at its first use, in the user's cache.
+/// without the archive a short run does not get through its plan. It is made in the user's cache: by the launcher after a build, or
+/// else at its first use.
 ///
 /// @param java the command of a node's JVM, up to its main class
 record ClassArchive(List<String> java) implements Fetched.Source {
     private static final String FILE = "node.jsa";
     private static final Duration KEPT = Duration.ofDays(7);
+
+    /// Makes the archive for commands that have the same class path.
+    public static void main(String[] arguments) {
+        var unused = OrdealRaft.correct().archiveOptions();
+    }
 
     /// The options with which a JVM uses the archive; none if it cannot be made.
     List<String> options() {
