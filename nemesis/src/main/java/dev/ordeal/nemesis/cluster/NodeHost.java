@@ -124,6 +124,11 @@ public interface NodeHost extends Shells, AutoCloseable {
         return Duration.ofMillis(50);
     }
 
+    /// The time between two checks whether a starting node is ready.
+    default Duration readyInterval() {
+        return watchInterval().dividedBy(5);
+    }
+
     /// Whether the nodes run in containers, which have the system's program in their image.
     default boolean hasContainers() {
         return false;

@@ -240,7 +240,7 @@ final class NodeLives {
                                         watch.of(node).lastWords()));
             }
             // Where a look is dear, many of them would delay the start.
-            LockSupport.parkNanos(host.watchInterval().toNanos() / 5);
+            LockSupport.parkNanos(host.readyInterval().toNanos());
         }
     }
 

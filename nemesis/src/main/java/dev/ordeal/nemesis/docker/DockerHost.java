@@ -650,6 +650,12 @@ final class DockerHost extends PublishedHost<String> {
         return Duration.ofMillis(250);
     }
 
+    /// Each check that fails also inspects the container.
+    @Override
+    public Duration readyInterval() {
+        return watchInterval();
+    }
+
     @Override
     public void close() {
         closed = true;

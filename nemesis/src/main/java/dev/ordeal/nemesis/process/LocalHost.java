@@ -146,6 +146,12 @@ public abstract class LocalHost extends PublishedHost<List<LocalProgram>> {
         }
     }
 
+    /// The checks compete with the starting nodes for the cores of this machine.
+    @Override
+    public Duration readyInterval() {
+        return Duration.ofMillis(50);
+    }
+
     @Override
     public Life life(NodeId node) {
         return started.containsKey(node) ? started(node).getFirst().life() : Life.DEAD;
