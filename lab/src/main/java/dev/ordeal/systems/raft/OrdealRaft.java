@@ -224,6 +224,11 @@ public record OrdealRaft(
     }
 
     @Override
+    public Duration restartTime() {
+        return Duration.ofSeconds(2);
+    }
+
+    @Override
     public LinkRouting linkRouting() {
         return LinkRouting.ROUTES_FILE;
     }

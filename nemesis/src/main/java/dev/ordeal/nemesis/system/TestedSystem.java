@@ -152,6 +152,12 @@ public interface TestedSystem {
         return 5;
     }
 
+    /// About how long a killed node needs until it serves again, on a slow machine. Plans for real time leave that much room after
+    /// a crash. If a node needs longer, the following strikes wait for it.
+    default Duration restartTime() {
+        return Duration.ofMillis(300);
+    }
+
     /// Why a cluster cannot have this number of nodes; empty if it can.
     default Optional<String> whyNotNodes(int nodes) {
         return Optional.empty();

@@ -40,6 +40,11 @@ public abstract class JavaSystem extends DescribedSystem implements Downloaded {
     }
 
     @Override
+    public Duration restartTime() {
+        return Duration.ofSeconds(3);
+    }
+
+    @Override
     public Client open(Placement node, long process) throws IOException {
         return new LineClient(node.address(CLIENT), Duration.ofSeconds(1));
     }

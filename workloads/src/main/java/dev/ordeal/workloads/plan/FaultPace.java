@@ -14,6 +14,9 @@ public record FaultPace(double lasting, double apart, boolean inTurn, @Nullable 
 
     public static final FaultPace USUAL = new FaultPace(1, 1);
 
+    /// A planned gap of at least this length is meant for the cluster to recover: in real time, the next strike waits for that.
+    public static final long RECOVERY_GAP_NANOS = 750 * MILLI;
+
     public FaultPace {
         if (!(lasting > 0 && apart > 0)) {
             throw new IllegalArgumentException(

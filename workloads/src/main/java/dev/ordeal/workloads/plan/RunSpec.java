@@ -86,6 +86,11 @@ public record RunSpec(
             return this == JVM || this == JVMS || this == VIRTUAL;
         }
 
+        /// Whether restarts, elections and answers take as long as the machine needs for them.
+        public boolean isRealTime() {
+            return this != SIM && !isVirtual();
+        }
+
         /// A system as such a cluster runs it.
         public TestedSystem running(TestedSystem system) {
             return this == VIRTUAL ? system.inVirtualTime() : system;

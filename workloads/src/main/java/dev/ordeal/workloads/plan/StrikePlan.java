@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 /// partitioned, for example. Half of its strikes at leaders wait for a [Moment] instead, and hit the node that reaches it.
 ///
 /// If the [FaultPace] says so, the first succession is a rolling laggard instead ([#inTurn]).
+///
+/// Nodes that run in real time cannot keep up with that. At the usual pace, they get fewer strikes: see [RealTimeSpacing].
 record StrikePlan(RunSpec spec, FaultPace pace) {
     private static final long MILLI = 1_000_000L;
 
@@ -57,6 +59,27 @@ record StrikePlan(RunSpec spec, FaultPace pace) {
     /// @param overlapping draws whether there are overlapping strikes, and which
     List<Strike> drawn(
             RandomGenerator random, RandomGenerator background, RandomGenerator overlapping) {
+        List<Strike> strikes =
+                spec.cluster().isRealTime() && pace.equals(FaultPace.USUAL)
+                        ? spaced(random, background, overlapping)
+                        : dense(random, background, overlapping);
+        strikes.sort(Comparator.comparingLong(Strike::atNanos));
+        return IntStream.range(0, strikes.size())
+                .mapToObj(i -> strikes.get(i).numbered(i + 1))
+                .toList();
+    }
+
+    private List<Strike> spaced(
+            RandomGenerator random, RandomGenerator background, RandomGenerator overlapping) {
+        boolean overlaps = overlapping.nextInt(RUNS_PER_OVERLAPPING) == 0;
+        RealTimeSpacing spacing = new RealTimeSpacing(spec, endOfStrikes(), overlapping);
+        List<Strike> strikes = new ArrayList<>(spacing.spread(strikes(false, random), overlaps));
+        strikes.addAll(spacing.spread(strikes(true, background), false));
+        return strikes;
+    }
+
+    private List<Strike> dense(
+            RandomGenerator random, RandomGenerator background, RandomGenerator overlapping) {
         List<Fault> againstOne = pace.inTurn() ? againstOne() : List.of();
         List<Strike> strikes =
                 againstOne.isEmpty() ? strikes(false, random) : inTurn(againstOne, random);
@@ -64,10 +87,7 @@ record StrikePlan(RunSpec spec, FaultPace pace) {
         if (overlapping.nextInt(RUNS_PER_OVERLAPPING) == 0) {
             strikes(false, overlapping).forEach(strike -> strikes.add(aimed(strike, overlapping)));
         }
-        strikes.sort(Comparator.comparingLong(Strike::atNanos));
-        return IntStream.range(0, strikes.size())
-                .mapToObj(i -> strikes.get(i).numbered(i + 1))
-                .toList();
+        return strikes;
     }
 
     private static Strike aimed(Strike strike, RandomGenerator random) {

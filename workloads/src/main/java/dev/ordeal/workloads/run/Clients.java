@@ -25,6 +25,12 @@ final class Clients implements AutoCloseable {
     /// operations of the load, and all of them would fail.
     private static final long AFTER_FAILURE_NANOS = 200_000_000L;
 
+    /// The same in real time while the whole cluster is down. Clients that keep reconnecting take the cores from starting nodes.
+    private static final long IN_OUTAGE_NANOS = 800_000_000L;
+
+    /// The cluster counts as down after this many failures for each client, without an answer to any.
+    private static final int FAILURES_OF_OUTAGE = 3;
+
     private final Scheduler scheduler;
     private final Recorder recorder;
     private final RunSpec spec;
@@ -45,6 +51,7 @@ final class Clients implements AutoCloseable {
     long ok;
     long failed;
     long unknown;
+    private long failuresSinceAnswer;
     private boolean closed;
 
     Clients(RunSpec spec, Cluster cluster, Recorder recorder) {
@@ -136,14 +143,15 @@ final class Clients implements AutoCloseable {
         }
         switch (completion) {
             case Completion.Ok done -> {
-                ok++;
+                countAnswer();
                 if (spec.workload().own().isEmpty()) {
                     seen.note(call.operation, done);
                 }
             }
-            case Completion.Refused refused -> ok++;
+            case Completion.Refused refused -> countAnswer();
             case Completion.Failed(var why) -> {
                 failed++;
+                failuresSinceAnswer++;
                 failures.put(call.slot.node(), why);
             }
             case Completion.Unknown(var why) -> {
@@ -155,12 +163,22 @@ final class Clients implements AutoCloseable {
         call.slot.end(completion);
         if (completion instanceof Completion.Failed) {
             call.slot.pause();
-            var unused = scheduler.after(AFTER_FAILURE_NANOS, call.slot::resume);
+            var unused = scheduler.after(pauseAfterFailureNanos(), call.slot::resume);
         }
         call.then.accept(completion);
         if (completion instanceof Completion.Ok done) {
             spec.workload().then(call.operation, done).ifPresent(next -> followUp(call.slot, next));
         }
+    }
+
+    private void countAnswer() {
+        ok++;
+        failuresSinceAnswer = 0;
+    }
+
+    private long pauseAfterFailureNanos() {
+        boolean isDown = failuresSinceAnswer / slots.size() >= FAILURES_OF_OUTAGE;
+        return isDown && spec.cluster().isRealTime() ? IN_OUTAGE_NANOS : AFTER_FAILURE_NANOS;
     }
 
     /// Begins the next operation of the same client after its delay. Until then the client is not free.

@@ -133,7 +133,7 @@ public final class Runner {
         this.leaders = new LeaderWatch(cluster, recorder, recordsGaps);
         this.clients = new Clients(spec, cluster, recorder);
         this.demands = new Demands(workload, clients, plan.demands(), !isSimulated());
-        this.strikes = new Strikes(cluster, recorder, plan.strikes(), isSimulated(), loadOver);
+        this.strikes = new Strikes(cluster, recorder, plan.strikes(), spec.cluster(), loadOver);
     }
 
     /// Starts the cluster. Completes when the cluster has answered a change and a read; fails with a [RunException] if it does
@@ -326,7 +326,8 @@ public final class Runner {
                     enter(RunPhase.HEAL);
                     cluster.calm();
                 });
-        return CompletableFuture.allOf(healing, strikes.run().exceptionally(this::cutBecauseOf));
+        return CompletableFuture.allOf(
+                healing, strikes.run(() -> clients.ok).exceptionally(this::cutBecauseOf));
     }
 
     /// Cuts the run when a fault cannot be lifted, because a node does not start again, for example. The record has no end, so that the
@@ -353,13 +354,9 @@ public final class Runner {
         }
     }
 
-    /// The load continues until each kind of fault was effective. In real time, where a slow machine delays strikes, it also continues
-    /// until most were made, for up to twice its planned time more. Simulated strikes are never late.
+    /// The load continues until each kind of fault was effective. Simulated strikes are never late.
     private boolean faultsAreLate() {
-        long planned = spec.time().toNanos();
-        boolean mayCatchUp =
-                !spec.cluster().isVirtual() && scheduler.nanos() - loadEndsNanos < 2 * planned;
-        return !isSimulated() && (strikes.areLate() || (mayCatchUp && strikes.areBehind(planned)));
+        return !isSimulated() && strikes.areLate();
     }
 
     /// Extends the load by its planned time, again and again until no fault is late or `untilNanos` is reached.

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.fault.Moment;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,8 +25,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
 /// again. Strikes that overlap in the plan are carried out side by side. The others follow one another, also if the one before
 /// took longer than planned: see [#due]. Foreground and background strikes ([Fault#isBackground]) do not wait for each other.
 ///
+/// In real time, foreground strikes also wait for the cluster to recover: see [Bursts].
 /// On an [exact][Cluster#isExact] cluster no strike waits for another.
 final class Strikes {
     private static final long MILLI = 1_000_000L;
@@ -49,13 +51,17 @@ final class Strikes {
 
     /// The pause before a late strike, also where the plan has a shorter one: enough for an election and a few operations. Simulated
     /// nodes are quick enough for the shorter one.
-    private static final long REST_NANOS = 500 * MILLI;
+    static final long REST_NANOS = 500 * MILLI;
+
+    /// In real time, a kind of fault gets at least this many strikes to take effect.
+    private static final int ATTEMPTS = 3;
 
     private final Cluster cluster;
     private final Scheduler scheduler;
     private final Recorder recorder;
     private final List<Strike> planned;
     private final boolean simulated;
+    private final boolean realTime;
     private final LoadTime load;
     private final ArmedTriggers triggers;
     private long startedNanos;
@@ -81,19 +87,19 @@ final class Strikes {
     /// it.
     private final Map<Injection, Integer> holders = new HashMap<>();
 
-    /// @param simulated whether the times of strikes are exact
     /// @param over completes at the end of the load: then no strike begins any more, and the current ones are lifted
     Strikes(
             Cluster cluster,
             Recorder recorder,
             List<Strike> planned,
-            boolean simulated,
+            ClusterKind kind,
             CompletableFuture<Void> over) {
-        this.simulated = simulated;
+        this.simulated = kind == ClusterKind.SIM;
+        this.realTime = kind.isRealTime();
         this.cluster = cluster;
         this.scheduler = cluster.scheduler();
         this.recorder = recorder;
-        this.planned = planned;
+        this.planned = new ArrayList<>(planned);
         this.load = new LoadTime(scheduler, over);
         this.triggers = new ArmedTriggers(cluster, over);
     }
@@ -119,15 +125,6 @@ final class Strikes {
         return !late.isEmpty();
     }
 
-    /// Whether fewer than nine in ten strikes were made, while one that was planned within this time still waits for its turn. Never in
-    /// a plan of fewer than ten.
-    boolean areBehind(long loadNanos) {
-        return planned.size() >= 10
-                && 10 * made.size() < 9 * planned.size()
-                && planned.stream()
-                        .anyMatch(it -> it.atNanos() < loadNanos && !finished.contains(it.id()));
-    }
-
     /// Call it before the nodes start.
     void armForStart() {
         planned.stream().filter(Strikes::isOfStart).forEach(strike -> ofStart.add(make(strike)));
@@ -138,7 +135,9 @@ final class Strikes {
     }
 
     /// Begins the strikes. Completes when the last one has been lifted, as planned or because the load is over.
-    CompletableFuture<Void> run() {
+    ///
+    /// @param answers the number of operations that the cluster has answered so far
+    CompletableFuture<Void> run(LongSupplier answers) {
         startedNanos = scheduler.nanos();
         List<Strike> foreground = new ArrayList<>();
         List<Strike> background = new ArrayList<>();
@@ -155,14 +154,25 @@ final class Strikes {
             }
         }
         all.add(new Relay(cluster, triggers, load, this::makeInRelay).run(relay));
-        Stream.of(foreground, background)
-                .flatMap(strikes -> successions(strikes).stream())
-                .forEach(strikes -> all.add(oneByOne(strikes.iterator(), null)));
+        all.add(
+                realTime
+                        ? new Bursts(load, answers, this::inSuccessions)
+                                .run(foreground, startedNanos)
+                        : inSuccessions(foreground, startedNanos));
+        all.add(inSuccessions(background, startedNanos));
         return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
                 .thenRun(() ->
                         planned.stream()
                                 .filter(strike -> begun.add(strike.id()))
                                 .forEach(strike -> recorder.skipped(strike, LOAD_OVER)));
+    }
+
+    /// @param originNanos the time of the scheduler from which the planned times count
+    private CompletableFuture<Void> inSuccessions(List<Strike> strikes, long originNanos) {
+        return CompletableFuture.allOf(
+                successions(strikes).stream()
+                        .map(succession -> oneByOne(succession.iterator(), originNanos, null))
+                        .toArray(CompletableFuture[]::new));
     }
 
     /// Divides strikes into as few lists as possible, so that those of a list do not overlap in the plan. Each strike follows the one
@@ -188,17 +198,42 @@ final class Strikes {
         return strike.endNanos() + (strike.moment() == null ? 0 : MOMENT_BOUND);
     }
 
-    private CompletableFuture<Void> oneByOne(Iterator<Strike> strikes, @Nullable Lifted before) {
+    private CompletableFuture<Void> oneByOne(
+            Iterator<Strike> strikes, long originNanos, @Nullable Lifted before) {
         if (load.isOver() || !strikes.hasNext()) {
             return completedFuture(null);
         }
         Strike strike = strikes.next();
-        return load.waitUntil(due(strike, before))
-                .thenCompose(due -> load.isOver() ? completedFuture(0L) : make(strike))
+        return load.waitUntil(due(strike, originNanos, before))
+                .thenCompose(due -> load.isOver() ? completedFuture(0L) : makeWithRetries(strike))
+                .thenCompose(took -> oneByOne(strikes, originNanos, new Lifted(strike, took)));
+    }
+
+    /// A short plan may have only one strike of a kind, and on a busy machine that one may find no leader, or its probe may time out.
+    /// Such a strike is repeated under a new id, because the run would be undecided.
+    private CompletableFuture<Long> makeWithRetries(Strike strike) {
+        return make(strike)
                 .thenCompose(took -> {
                     finished.add(strike.id());
-                    return oneByOne(strikes, new Lifted(strike, took));
+                    if (!realTime || load.isOver() || !needsRetry(strike.fault().kind())) {
+                        return completedFuture(took);
+                    }
+                    int lastId = planned.stream().mapToInt(Strike::id).max().orElseThrow();
+                    Strike retry = strike.numbered(lastId + 1);
+                    planned.add(retry);
+                    return load.waitFor(REST_NANOS).thenCompose(rested -> makeWithRetries(retry));
                 });
+    }
+
+    private boolean needsRetry(String kind) {
+        List<Integer> ids =
+                planned.stream()
+                        .filter(strike -> strike.fault().kind().equals(kind))
+                        .map(Strike::id)
+                        .toList();
+        return ids.size() < ATTEMPTS
+                && finished.containsAll(ids)
+                && ids.stream().noneMatch(effective::contains);
     }
 
     /// A strike that has ended, and how long it took to lift it. A killed process takes time to start, for example.
@@ -206,8 +241,8 @@ final class Strikes {
 
     /// The time at which the next strike begins: the planned time or, if the previous strike ended too late, after a pause. The
     /// nodes need the pause, because many bugs show only when the nodes work together again after a fault.
-    private long due(Strike strike, @Nullable Lifted before) {
-        long planned = startedNanos + strike.atNanos();
+    private long due(Strike strike, long originNanos, @Nullable Lifted before) {
+        long planned = originNanos + strike.atNanos();
         if (before == null) {
             return planned;
         }
@@ -373,7 +408,12 @@ final class Strikes {
                     recorder.skipped(strike, "it failed: " + failure.getMessage());
                     return null;
                 })
-                .thenCompose(done -> lift(injection))
+                .thenCompose(done -> {
+                    if (realTime && step.to() == 100 && effective.contains(strike.id())) {
+                        finished.add(strike.id()); // The load is not extended for a restart.
+                    }
+                    return lift(injection);
+                })
                 .thenCompose(took -> {
                     ended(strike, step, left);
                     List<NodeId> back = new ArrayList<>(injection.nodes());

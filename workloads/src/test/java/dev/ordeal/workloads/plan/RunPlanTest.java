@@ -32,7 +32,7 @@ final class RunPlanTest {
 
     private static RunSpec spec(
             Workload workload, String faults, Duration time, long seed, int keys) {
-        return new TestSpec(NeverStarted.NAME, ClusterKind.PROCESS)
+        return new TestSpec(NeverStarted.NAME, ClusterKind.VIRTUAL)
                 .workload(workload)
                 .faults(faults)
                 .time(time)

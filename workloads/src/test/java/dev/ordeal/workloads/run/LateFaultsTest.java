@@ -2,10 +2,12 @@ package dev.ordeal.workloads.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.FaultCounts;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.sim.VirtualTime;
 import dev.ordeal.workloads.plan.NeverStarted;
@@ -122,16 +124,27 @@ final class LateFaultsTest {
     }
 
     @Test
-    void loadContinuesUntilNineInTenStrikesWereMade() {
-        assertThat(load(runCrowded(ClusterKind.PROCESS, 10)).sentence())
-                .contains("faults were late");
-        assertThat(made).isEqualTo(9);
+    void loadEndsOnTimeIfStrikesAreLeftOver() {
+        assertThat(load(runCrowded(ClusterKind.PROCESS, 10)).lastedNanos()).isEqualTo(3 * SECOND);
+        assertThat(made).isBetween(1, 8);
     }
 
     @Test
-    void catchingUpAtMostTriplesTheLoad() {
-        assertThat(load(runCrowded(ClusterKind.PROCESS, 100)).lastedNanos())
-                .isBetween(9 * SECOND, 10 * SECOND);
+    void inRealTimeClientsBackOffWhileAllNodesAreDown() {
+        List<Strike> outage = List.of(new Strike(1, 0, 3 * SECOND, Faults.named("kill:all"), 0));
+        NemesisEvent.LoadEnded real = load(run(ClusterKind.PROCESS, outage));
+        NemesisEvent.LoadEnded simulated = load(run(ClusterKind.SIM, outage));
+        assertThat(real.arrivals() - real.missed())
+                .isLessThan((simulated.arrivals() - simulated.missed()) * 3 / 4);
+    }
+
+    /// Two nodes have no minority.
+    @Test
+    void inRealTimeAKindThatWasNeverEffectiveGetsThreeAttempts() {
+        List<Strike> futile =
+                List.of(new Strike(1, SECOND, SECOND, Faults.named("kill:minority"), 0));
+        assertThat(FaultCounts.of(run(ClusterKind.PROCESS, futile)).planned()).isEqualTo(3);
+        assertThat(FaultCounts.of(run(ClusterKind.VIRTUAL, futile)).planned()).isEqualTo(1);
     }
 
     @Test

@@ -1,0 +1,74 @@
+package dev.ordeal.workloads.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.fault.Course;
+import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.sim.VirtualTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/// All times are in milliseconds, and each strike lasts 100.
+final class BurstsTest {
+    private static final long MILLI = 1_000_000L;
+
+    private static Strike at(long millis) {
+        return new Strike(0, millis * MILLI, 100 * MILLI, Faults.named("kill:one"), 0);
+    }
+
+    /// When the strikes begin on a cluster that answers nothing before this time, and steadily from then on.
+    private static List<Long> beginnings(long silentUntil, Strike... strikes) {
+        VirtualTime time = new VirtualTime();
+        LoadTime load = new LoadTime(time, new CompletableFuture<>());
+        List<Long> beginnings = new ArrayList<>();
+        Bursts bursts =
+                new Bursts(
+                        load,
+                        () -> Math.max(0, time.nanos() / MILLI - silentUntil + 1),
+                        (burst, origin) -> {
+                            burst.forEach(
+                                    strike -> beginnings.add((origin + strike.atNanos()) / MILLI));
+                            return load.waitUntil(origin + burst.getLast().endNanos());
+                        });
+        time.runUntil(bursts.run(List.of(strikes), 0));
+        return beginnings;
+    }
+
+    @Test
+    void strikesAreOnTimeIfTheClusterAnswers() {
+        assertThat(beginnings(0, at(0), at(1_000), at(2_000))).containsExactly(0L, 1_000L, 2_000L);
+    }
+
+    @Test
+    void aBurstWaitsForAnAnswerAsAWholeAndLaterOnesCatchUp() {
+        assertThat(beginnings(1_500, at(0), at(1_000), at(1_050), at(5_000)))
+                .containsExactly(0L, 2_000L, 2_050L, 5_000L);
+    }
+
+    @Test
+    void aLongGapAllowsALongerWaitAndRest() {
+        assertThat(beginnings(7_000, at(0), at(8_100))).containsExactly(0L, 9_000L);
+    }
+
+    @Test
+    void aClusterThatStaysDownIsStillStruck() {
+        assertThat(beginnings(60_000, at(0), at(1_000))).containsExactly(0L, 2_600L);
+    }
+
+    @Test
+    void strikesThatArePlannedInQuickSuccessionDoNotWait() {
+        assertThat(beginnings(60_000, at(0), at(800))).containsExactly(0L, 800L);
+    }
+
+    @Test
+    void strikesThatRepeatARunDoNotWait() {
+        Course course = Course.of(new Injection.Killed(NodeId.first(1)));
+        assertThat(beginnings(60_000, at(0), at(0).resolved(1_000 * MILLI, course)))
+                .containsExactly(0L, 1_000L);
+    }
+}
