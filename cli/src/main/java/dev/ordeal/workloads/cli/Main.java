@@ -63,7 +63,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "%nTo begin with:%n",
-        footer = {"", "Start with: ordeal run register --faults partition,kill,pause --time 30s"})
+        footer = {
+            "",
+            "Start with: ordeal run register --faults partition,kill,pause --time 25s --nodes 3 --rate 50 --clients 60"
+        })
 public final class Main implements BinaryOutput {
     /// In the order in which the help lists them, before the commands of other jars.
     private static final Class<?>[] COMMANDS = {

@@ -66,7 +66,7 @@ import picocli.CommandLine.TypeConversionException;
         footer = {
             "",
             "Examples:",
-            "  ordeal run register --faults partition,kill,pause --time 30s",
+            "  ordeal run register --faults partition,kill,pause --time 25s --nodes 3 --rate 50 --clients 60",
             "  ordeal run register --system store/ordeal.yaml --cluster virtual --faults partition --seeds 1..20",
             "",
             "Ctrl-C or SIGTERM ends the run within about 10 s. What was recorded until then is judged.",
@@ -163,7 +163,7 @@ public final class RunCommand extends OrdealCommand {
             names = "--pace",
             paramLabel = "DURATION[,GAP]",
             description =
-                    "About how long each fault lasts, and how long the gap before the next one is; with one duration, both. Default: mostly under two seconds, and half a second.")
+                    "About how long each fault lasts, and how long the gap before the next one is; with one duration, both. Default: mostly under two seconds, and half a second; in real time the gap is about a second, plus the time for restarts.")
     private String pace = "";
 
     @Option(
