@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A real bug that `ordeal explore` is to find without being told where.
 ///
 /// @param thread the URL of its report
-/// @param symptom a regular expression for the number of nodes and the [cause][dev.ordeal.workloads.explore.Discovery#cause] of its violation, because a version can have several bugs
+/// @param symptom a regular expression for the number of nodes and the [cause][dev.ordeal.workloads.search.guided.Discovery#cause] of its violation, because a version can have several bugs
 /// @param control a version without it; null: none is known
 public record ExploredBug(
         String id,

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.cli.Main;
-import dev.ordeal.workloads.explore.ExploredStore;
+import dev.ordeal.workloads.search.guided.ExploredStore;
 import dev.ordeal.workloads.swarm.SeedRange;
 import dev.ordeal.workloads.swarm.SeedResults;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.virtual.kernel.Requirements;
 import dev.ordeal.workloads.cli.Main;
-import dev.ordeal.workloads.explore.ExploredStore;
+import dev.ordeal.workloads.search.guided.ExploredStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,0 +1,193 @@
+package dev.ordeal.workloads.search.guided;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.RunRules;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Tolerance;
+import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.session.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class GuidedPlansTest {
+    @TempDir private Path directory;
+
+    private static GuidedPlans search(RunSpec calm, Set<Space.Part> fixed) {
+        return new GuidedPlans(
+                new Space(
+                        calm.with(Tolerance.faults(calm)),
+                        RunRules.DEFAULT,
+                        fixed,
+                        null,
+                        null,
+                        null));
+    }
+
+    private static void learn(GuidedPlans search) {
+        Map<String, Long> seen =
+                new TreeMap<>(
+                        Map.of(
+                                "event fsync wal",
+                                5L,
+                                "start rename wal",
+                                Features.NO_TIME,
+                                "event send " + search.tries() + " <8",
+                                2_100_000_000L));
+        search.learn(
+                search.lesson(new Observation(ExitCode.VALID, "", "", 1, 1_000_000_000, seen)));
+    }
+
+    @Test
+    void aTryIsTheSameWheneverInItsGenerationItIsDrawn() {
+        GuidedPlans oneByOne = search(ExploredStore.spec("etcd", 5), Set.of());
+        GuidedPlans allAtOnce = search(ExploredStore.spec("etcd", 5), Set.of());
+        Set<String> kinds = new HashSet<>();
+        while (oneByOne.tries() < 50) {
+            for (Scenario plan :
+                    IntStream.range(allAtOnce.tries(), allAtOnce.generationEnd())
+                            .mapToObj(allAtOnce::plan)
+                            .toList()) {
+                assertThat(oneByOne.plan(oneByOne.tries()))
+                        .isEqualTo(plan)
+                        .isEqualTo(PlanJson.read(PlanJson.write(plan)));
+                plan.plan().strikes().forEach(strike -> kinds.add(strike.fault().kind()));
+                learn(oneByOne);
+                learn(allAtOnce);
+            }
+        }
+        assertThat(kinds)
+                .contains(
+                        "partition", "swizzle", "kill", "pause", "power", "starve", "hold", "chore")
+                .doesNotContain("clock");
+    }
+
+    @Test
+    void whatTheUserGivesIsNotDrawn() {
+        RunSpec given = ExploredStore.spec("etcd", 3);
+        GuidedPlans search = search(given, EnumSet.allOf(Space.Part.class));
+        for (; search.tries() < 30; learn(search)) {
+            assertThat(search.plan(search.tries()).spec())
+                    .usingRecursiveComparison()
+                    .ignoringFields("seed", "faults", "options")
+                    .isEqualTo(given);
+        }
+    }
+
+    @Test
+    void messagesWithRandomIdsLeaveRoomForOtherBehaviours() {
+        Map<String, Integer> known = new TreeMap<>();
+        IntStream.range(0, 5_000).forEach(id -> known.put("event send " + id, id));
+        Map<String, Long> seen =
+                Map.of("event send other", 1L, "start answer other", 1L, "event fsync wal", 1L);
+
+        CoverageDelta lesson =
+                CoverageDelta.of(new Observation(ExitCode.VALID, "", "", 1, 1, seen), known);
+
+        assertThat(lesson.observation().behaviours()).containsOnlyKeys("event fsync wal");
+    }
+
+    @Test
+    void aFindingWithAPowerFailureHidesNoneWithout() {
+        Observation without =
+                new Observation(
+                        ExitCode.VIOLATED, "stale read", "", 1, 1, Map.of("fault kill", 1L));
+        Observation with = without.with(Map.of("fault power", 1L));
+        List<Observation> tries = List.of(without, with, with.as(ExitCode.VIOLATED, "lost write"));
+
+        assertThat(tries)
+                .filteredOn(new Discovery(1, "stale read", "", "", 1, true)::explains)
+                .containsExactly(with);
+        assertThat(tries)
+                .filteredOn(new Discovery(1, "stale read", "", "", 1, false)::explains)
+                .containsExactly(without, with);
+    }
+
+    private List<String> borne(String tolerates) throws IOException {
+        return Tolerance.faults(
+                        ExploredStore.spec(ExploredStore.in(directory, tolerates).toString(), 1))
+                .stream()
+                .map(Fault::text)
+                .toList();
+    }
+
+    @Test
+    void faultsStayWithinWhatTheSystemBears() throws IOException {
+        assertThat(borne(""))
+                .contains("kill one", "power all", "fail call")
+                .doesNotContain("disk full", "clock jump");
+        assertThat(borne("tolerates: {kill: no, 'disk:full': true}"))
+                .contains("disk full", "pause one")
+                .doesNotContain("kill one", "power all", "fail call");
+        assertThat(borne("tolerates: {'kill:all': false}"))
+                .contains("power one")
+                .doesNotContain("kill all", "power all");
+    }
+
+    @Test
+    void mistakesInTheDescriptionComeAllAtOnce() throws IOException {
+        Path file =
+                ExploredStore.in(
+                        directory,
+                        "tolerates: {fire: true}",
+                        "invariants: {a: {one_value: 'term'}, b: {never_falls: '('}}",
+                        "environment: {X: '{setting:Y}'}");
+
+        assertThatThrownBy(() -> Systems.named(file.toString()))
+                .isInstanceOfSatisfying(
+                        InvalidSystemException.class,
+                        invalid ->
+                                assertThat(String.join("\n", invalid.problems()))
+                                        .contains(
+                                                "no fault \"fire\"",
+                                                "needs a group",
+                                                "Unclosed group",
+                                                "no setting Y"));
+    }
+
+    private static ExitCode verdict(int valid, String causeOfOneMore, boolean isExpectedSeen) {
+        Reach reach =
+                new Reach(
+                        List.of(1),
+                        1,
+                        new TreeMap<>(),
+                        new TreeMap<>(Map.of("kill", true)),
+                        new TreeMap<>(Map.of("a snapshot", isExpectedSeen)),
+                        new TreeMap<>());
+        return new SearchSummary(
+                        Map.of(ExitCode.VALID, valid, ExitCode.UNDECIDED, 1),
+                        1,
+                        List.of(1),
+                        reach,
+                        List.of(new SearchSummary.Doubt(causeOfOneMore, "", 1, "")),
+                        List.of())
+                .exitCode();
+    }
+
+    @Test
+    void greenMustBeEarned() {
+        assertThat(verdict(100, Observation.TOO_HARSH, true)).isEqualTo(ExitCode.VALID);
+        assertThat(
+                        List.of(
+                                verdict(2, Observation.TOO_HARSH, true),
+                                verdict(100, Observation.TOO_HARSH, false),
+                                verdict(100, Observation.OPEN + "n1 does not serve", true),
+                                verdict(100, SearchSummary.NOT_REPEATED + "stale read", true)))
+                .containsOnly(ExitCode.UNDECIDED);
+    }
+}

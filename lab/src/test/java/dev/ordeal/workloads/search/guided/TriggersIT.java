@@ -1,0 +1,240 @@
+package dev.ordeal.workloads.search.guided;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Chore;
+import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.virtual.kernel.Requirements;
+import dev.ordeal.virtual.world.Event;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.Attempt;
+import dev.ordeal.workloads.sim.Simulation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Plans with a timing, on a real program.
+@Tag("landing")
+final class TriggersIT {
+    private static final long MILLI = 1_000_000;
+    private static final long MIDDLE = 500 * MILLI;
+
+    @TempDir private Path directory;
+
+    @BeforeEach
+    void onLinux() {
+        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+    }
+
+    private Scenario plan(String save, Strike... strikes) throws IOException {
+        Path file =
+                ExploredStore.in(
+                        directory,
+                        "settings: {SAVE: [" + save + "]}",
+                        "chores: {greet: [echo, hello], refuse: ['false']}",
+                        "invariants: {keys stay: {never_falls: 'starts with (\\d+) keys'}}");
+        RunSpec spec = ExploredStore.spec(file.toString(), 1);
+        return Scenario.of(spec, Simulation.calm(spec))
+                .withTiming(Timing.CALM)
+                .withStrikes(
+                        IntStream.range(0, strikes.length)
+                                .mapToObj(i -> strikes[i].numbered(i + 1))
+                                .toList());
+    }
+
+    private static Strike at(String event, boolean after, String fault, long millis) {
+        return new Strike(0, MIDDLE, millis * MILLI, Faults.named(fault), 1)
+                .triggeredBy(new Trigger(event, 1, after));
+    }
+
+    private static Attempt run(Scenario plan) {
+        return Attempt.of(plan);
+    }
+
+    private static List<FaultInjected> struck(Attempt run) {
+        return run.history().nemesis(FaultInjected.class).toList();
+    }
+
+    private static long slowOperations(Attempt run) {
+        History history = run.history();
+        return IntStream.range(0, history.size())
+                .filter(i -> history.returnedNanos(i) - history.invokedNanos(i) >= 200 * MILLI)
+                .count();
+    }
+
+    @Test
+    void aKillLosesTheFileOnlyBetweenItsTruncationAndItsWrite() throws IOException {
+        Strike restart = new Strike(0, 200 * MILLI, MILLI, Faults.named("kill one"), 1);
+        List<Boolean> lost = new ArrayList<>();
+        for (String event : List.of("create values", "write values")) {
+            for (boolean after : List.of(false, true)) {
+                Attempt run = run(plan("in-place", restart, at(event, after, "kill one", 1)));
+                assertThat(struck(run)).hasSize(2);
+                lost.add(
+                        run.history()
+                                .nemesis(NemesisEvent.NodeFailed.class)
+                                .anyMatch(failure -> failure.sentence().contains("keys stay")));
+            }
+        }
+        assertThat(lost).containsExactly(false, true, true, false);
+    }
+
+    @Test
+    void aTriggerCountsCallsOnTheDiskFromItsEvent() throws IOException {
+        Strike pause = at("create new", false, "pause one", 300);
+        Attempt run =
+                run(
+                        plan(
+                                "rename",
+                                pause.triggeredBy(
+                                        new Trigger("create new", 1, false).atDiskCall(3))));
+        long struckNanos = struck(run).getFirst().timeNanos();
+        assertThat(run.events())
+                .filteredOn(event ->
+                        event.nanos() <= struckNanos + MILLI && Event.isOfDisk(event.kind()))
+                .extracting(Event::kind)
+                .endsWith("create new", "write new", "fsync new", "rename values");
+    }
+
+    @Test
+    void aHeldMessageOrAStarvedThreadDelaysOneOperationAndAPauseSeveral() throws IOException {
+        assertThat(slowOperations(run(plan("rename")))).isZero();
+        assertThat(
+                        slowOperations(
+                                run(
+                                        plan(
+                                                "rename",
+                                                at(
+                                                        "answer value <32",
+                                                        false,
+                                                        "hold message",
+                                                        400)))))
+                .isOne();
+        assertThat(
+                        slowOperations(
+                                run(
+                                        plan(
+                                                "rename",
+                                                at(
+                                                        "answer value <32",
+                                                        false,
+                                                        "starve thread",
+                                                        400)))))
+                .isOne();
+        assertThat(
+                        slowOperations(
+                                run(
+                                        plan(
+                                                "rename",
+                                                at("answer value <32", false, "pause one", 400)))))
+                .isGreaterThan(2);
+    }
+
+    @Test
+    void aNodeMayEndWhenItsFsyncFails() throws IOException {
+        Attempt run = run(plan("rename", at("fsync new", false, "fail call", 100)));
+
+        assertThat(run.events())
+                .extracting(Event::line)
+                .containsOnlyOnce("panic: [Errno 5] Input/output error");
+        assertThat(run.outcome().verdict()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    @Test
+    void aTriggerComesInTheFirstStart() throws IOException {
+        Attempt run =
+                run(
+                        plan(
+                                "rename",
+                                new Strike(0, 0, MILLI, Faults.named("power one"), 1)
+                                        .triggeredBy(
+                                                new Trigger("rename values", 1, false).ofStart())));
+
+        assertThat(struck(run).getFirst().timeNanos()).isLessThan(run.history().invokedNanos(0));
+        assertThat(run.outcome().verdict()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    private static Strike leg(long atMillis, String event, long millis) {
+        return new Strike(0, atMillis * MILLI, millis * MILLI, Faults.named("pause one"), 1)
+                .triggeredBy(new Trigger(event, 1, true).ofRelay());
+    }
+
+    @Test
+    void aLegOfARelayLiftsTheOneBeforeOrComesWhenThatEnds() throws IOException {
+        Attempt run =
+                run(
+                        plan(
+                                        "rename",
+                                        leg(100, "answer *", 5_000),
+                                        leg(200, "answer *", 300),
+                                        leg(201, "send never", 100))
+                                .withNodes(2));
+        List<FaultInjected> legs = struck(run);
+        List<Long> lifted =
+                run.history()
+                        .nemesis(NemesisEvent.FaultLifted.class)
+                        .map(NemesisEvent::timeNanos)
+                        .toList();
+        assertThat(legs)
+                .extracting(leg -> leg.fault().fault())
+                .containsExactly(
+                        "pause one after \"answer *\"",
+                        "pause one after \"answer *\"",
+                        "pause one");
+        assertThat(legs.get(0).nodes())
+                .isNotEqualTo(legs.get(1).nodes())
+                .isEqualTo(legs.get(2).nodes());
+        long second = legs.get(1).timeNanos();
+        assertThat(second - legs.get(0).timeNanos()).isGreaterThan(99 * MILLI);
+        assertThat(lifted.getFirst() - second).isBetween(-5 * MILLI, 5 * MILLI);
+        assertThat(legs.get(2).timeNanos() - second).isBetween(295 * MILLI, 305 * MILLI);
+    }
+
+    @Test
+    void aChoreIsEffectiveIfItSucceeds() throws IOException {
+        Attempt run =
+                run(
+                        plan(
+                                "rename",
+                                new Strike(0, MILLI, MILLI, new Chore("greet"), 1),
+                                new Strike(0, MIDDLE, MILLI, new Chore("refuse"), 1)));
+
+        assertThat(
+                        run.history()
+                                .nemesis(NemesisEvent.FaultProbed.class)
+                                .map(NemesisEvent.FaultProbed::effective))
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void aRunKeepsItsBeginning() throws IOException {
+        List<Event> plain = run(plan("rename")).events();
+        Event[] beginning =
+                plain.stream().filter(event -> event.nanos() < MIDDLE).toArray(Event[]::new);
+
+        assertThat(beginning).hasSizeGreaterThan(20);
+        assertThat(run(plan("rename", at("send never", false, "kill one", 1))).events())
+                .isEqualTo(plain);
+        assertThat(run(plan("rename", at("fsync new", true, "power one", 1))).events())
+                .startsWith(beginning)
+                .isNotEqualTo(plain);
+        assertThat(run(plan("rename").withTiming(Timing.CALM.branched(MIDDLE, 1))).events())
+                .startsWith(beginning)
+                .isNotEqualTo(plain);
+    }
+}

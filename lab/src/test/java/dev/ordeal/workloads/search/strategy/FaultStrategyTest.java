@@ -1,0 +1,67 @@
+package dev.ordeal.workloads.search.strategy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.Tolerance;
+import dev.ordeal.workloads.search.guided.ExploredStore;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class FaultStrategyTest {
+    private static Stream<List<Strike>> draws(FaultStrategy strategy, int nodes) {
+        RunSpec calm = ExploredStore.spec("etcd", nodes);
+        RunSpec spec = calm.with(Tolerance.faults(calm));
+        EventCatalog events = new EventCatalog();
+        events.addOfFailover("log asks for votes");
+        events.addOfFailover("log leads");
+        return IntStream.range(0, 30)
+                .mapToObj(index ->
+                        new Window(
+                                spec,
+                                0,
+                                10_000 * Window.MILLI,
+                                1_000 * Window.MILLI,
+                                Timing.CALM,
+                                null,
+                                events,
+                                Rng.of(1, index)))
+                .map(strategy::strikes);
+    }
+
+    private static long mostAtOnce(List<Strike> strikes) {
+        return strikes.stream()
+                .mapToLong(Strike::atNanos)
+                .map(at ->
+                        strikes.stream()
+                                .filter(it -> it.atNanos() <= at && at <= it.endNanos())
+                                .count())
+                .max()
+                .orElse(0);
+    }
+
+    @Test
+    void rollingAbsencesOverlapButLeaveAMajority() {
+        assertThat(draws(new RollingAbsences(), 5).map(FaultStrategyTest::mostAtOnce))
+                .containsOnly(2L);
+        assertThat(draws(new RollingAbsences(), 7).map(FaultStrategyTest::mostAtOnce))
+                .containsOnly(3L);
+    }
+
+    @Test
+    void someTriesCutOneFailoverAfterTheOtherShortAtItsEnd() {
+        assertThat(draws(new BareQuorums(), 3))
+                .anySatisfy(strikes ->
+                        assertThat(strikes.subList(1, strikes.size()))
+                                .hasSizeGreaterThan(4)
+                                .allMatch(strike ->
+                                        strike.fault().kind().equals("partition")
+                                                && strike.trigger() != null
+                                                && strike.trigger().event().equals("log leads")));
+    }
+}

@@ -1,0 +1,145 @@
+package dev.ordeal.workloads.search;
+
+import dev.ordeal.nemesis.fault.AtService;
+import dev.ordeal.nemesis.fault.CallFault;
+import dev.ordeal.nemesis.fault.Chore;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Impairment;
+import dev.ordeal.nemesis.fault.Kill;
+import dev.ordeal.nemesis.fault.Network;
+import dev.ordeal.nemesis.fault.Partition;
+import dev.ordeal.nemesis.fault.Pause;
+import dev.ordeal.nemesis.fault.Power;
+import dev.ordeal.nemesis.fault.Swizzle;
+import dev.ordeal.nemesis.fault.Target;
+import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.Service;
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.session.LiveClusters;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The faults that a system claims to bear, so that a violation under them is its own fault.
+public final class Tolerance {
+    /// Crashes, delays and reported errors. Wrong clocks, full or damaged disks and changes of members need the system's word.
+    private static final Set<String> USUAL =
+            Set.of(
+                    "partition",
+                    "swizzle",
+                    "kill",
+                    "pause",
+                    "power",
+                    "network",
+                    "disk:slow",
+                    "starve",
+                    "hold",
+                    "fail",
+                    "chore");
+
+    private Tolerance() {}
+
+    /// Those that the system of a run bears, and that its cluster can inject.
+    public static List<Fault> faults(RunSpec spec) {
+        TestedSystem system = system(spec);
+        List<Fault> candidates =
+                Stream.concat(Faults.all().stream(), ofSearch(spec))
+                        .filter(fault -> spec.nodes() > 1 || !(fault instanceof Partition))
+                        .flatMap(fault -> borne(system, fault))
+                        .toList();
+        return LiveClusters.possible(spec.cluster(), system, candidates);
+    }
+
+    /// Reads `--faults`, which can also name those that only a search has.
+    ///
+    /// @throws IllegalArgumentException with a message for the user
+    public static List<Fault> parse(String text, RunSpec spec) {
+        Set<Fault> faults = new LinkedHashSet<>();
+        for (String item : text.split(",", -1)) {
+            TestedSystem system = system(spec);
+            List<Fault> meant =
+                    ofSearch(spec).filter(fault -> names(fault).contains(item.strip())).toList();
+            meant = meant.isEmpty() ? Faults.parse(item, system) : meant;
+            List<Fault> possible = LiveClusters.possible(spec.cluster(), system, meant);
+            faults.addAll(possible.isEmpty() ? meant : possible);
+        }
+        return List.copyOf(faults);
+    }
+
+    private static TestedSystem system(RunSpec spec) {
+        return spec.cluster().running(Systems.named(spec.system()).orElseThrow());
+    }
+
+    public static boolean bearsCrashInFirstStart(TestedSystem system) {
+        return Explorable.of(system).tolerates().getOrDefault(Explorable.FIRST_START, true);
+    }
+
+    private static Stream<Fault> ofSearch(RunSpec spec) {
+        Explorable system = Explorable.of(system(spec));
+        return Stream.concat(
+                Faults.ofSearch().stream(),
+                system.chores().stream()
+                        .filter(chore -> !system.spoils(chore, spec.workload().name()))
+                        .map(Chore::new));
+    }
+
+    /// The fault itself if all services bear it; otherwise it is aimed at those that do.
+    private static Stream<Fault> borne(TestedSystem system, Fault fault) {
+        Services services = system.services(system.usualNodes());
+        List<String> bearing =
+                services.all().stream()
+                        .map(Service::name)
+                        .filter(service -> bears(system, fault, service))
+                        .toList();
+        if (bearing.size() == services.all().size()) {
+            return Stream.of(fault);
+        }
+        return bearing.stream()
+                .map(service -> new AtService(fault, service))
+                .filter(aimed -> !(fault instanceof CallFault) && aimed.canHit(services.nodes()))
+                .map(Fault.class::cast);
+    }
+
+    private static boolean bears(TestedSystem system, Fault fault, String service) {
+        Map<String, Boolean> said = Explorable.of(system).tolerates();
+        for (String name :
+                List.of(fault.kind() + ":" + service, names(fault).getFirst(), fault.kind())) {
+            Boolean word = said.get(name);
+            if (word != null) {
+                return word;
+            }
+        }
+        return names(fault).stream().anyMatch(USUAL::contains)
+                && !(fault instanceof Power && system.lateSync().isPresent())
+                && parts(fault).stream().allMatch(part -> bears(system, part, service));
+    }
+
+    /// Whoever does not bear one of these does not bear the fault.
+    private static List<Fault> parts(Fault fault) {
+        Fault partition = new Partition(Partition.Shape.ONE);
+        Fault pause = new Pause(Target.ONE);
+        return switch (fault) {
+            case Power power -> List.of(new Kill(power.target()));
+            case Swizzle swizzle -> List.of(partition, pause);
+            case Network network when network.impairment() == Impairment.FLAPPING ->
+                    List.of(partition);
+            case CallFault call ->
+                    switch (call) {
+                        case STARVE -> List.of(pause);
+                        case HOLD -> List.of(partition);
+                        case FAIL -> List.of(new Power(Target.ONE));
+                    };
+            default -> List.of();
+        };
+    }
+
+    private static List<String> names(Fault fault) {
+        return List.of(fault.kind() + ":" + fault.variant(), fault.kind());
+    }
+}

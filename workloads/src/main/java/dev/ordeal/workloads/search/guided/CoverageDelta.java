@@ -1,0 +1,46 @@
+package dev.ordeal.workloads.search.guided;
+
+import dev.ordeal.workloads.search.coverage.Features;
+import java.util.Base64;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// What a search keeps of a try.
+///
+/// @param observation with only those behaviours that no earlier try had
+/// @param known the numbers of the others, as a set of bits in Base64
+record CoverageDelta(Observation observation, String known) {
+    private static final int MOST_BEHAVIOURS = 30_000;
+
+    /// Messages that begin with random ids have new shapes without end, which would leave no room for other behaviours.
+    private static final int MOST_MESSAGES = 1_000;
+
+    static CoverageDelta of(Observation observation, Map<String, Integer> numbers) {
+        boolean hasRoom = numbers.size() < MOST_BEHAVIOURS;
+        boolean hasRoomForMessages =
+                hasRoom
+                        && numbers.keySet().stream().filter(Features::isMessage).count()
+                                < MOST_MESSAGES;
+        BitSet known = new BitSet();
+        Map<String, Long> news = new LinkedHashMap<>();
+        observation
+                .behaviours()
+                .forEach((name, nanos) -> {
+                    Integer number = numbers.get(name);
+                    if (number != null) {
+                        known.set(number);
+                    } else if (Features.isAssertion(name)
+                            || (Features.isMessage(name) ? hasRoomForMessages : hasRoom)) {
+                        news.put(name, nanos);
+                    }
+                });
+        return new CoverageDelta(
+                observation.with(news), Base64.getEncoder().encodeToString(known.toByteArray()));
+    }
+
+    IntStream knownNumbers() {
+        return BitSet.valueOf(Base64.getDecoder().decode(known)).stream();
+    }
+}

@@ -1,0 +1,278 @@
+package dev.ordeal.workloads.search.guided;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.virtual.world.Event;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.Tolerance;
+import dev.ordeal.workloads.search.coverage.Candidate;
+import dev.ordeal.workloads.search.coverage.Corpus;
+import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.search.strategy.Bursts;
+import dev.ordeal.workloads.search.strategy.CrashPoints;
+import dev.ordeal.workloads.search.strategy.EventCatalog;
+import dev.ordeal.workloads.search.strategy.EventRule;
+import dev.ordeal.workloads.search.strategy.FaultStrategy;
+import dev.ordeal.workloads.search.strategy.Window;
+import dev.ordeal.workloads.session.ExitCode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Draws the plan of a try from what earlier generations have shown. The first tries are surveys, one for each number of nodes: they show
+/// whether the system runs with it, list its events, and measure an election.
+final class Planner {
+    private static final long SECOND = 1_000 * Window.MILLI;
+    private static final long SURVEY_FAULT_NANOS = 12 * SECOND;
+
+    private static final long SURVEY_PAUSE_NANOS = 2 * SECOND;
+
+    /// A shorter outage was no election.
+    private static final long SHORTEST_ELECTION_NANOS = SECOND / 5;
+
+    /// How often each number of nodes is drawn. Three show most of what five do, and cost less.
+    private static final List<Integer> NODE_COUNTS =
+            List.of(3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 4, 1, 1, 1, 1);
+
+    /// So many tries are brief, because a shallow bug is then cheap to find and to shrink.
+    private static final int BRIEF_TRIES = 16;
+
+    private static final int NEW_TAILS_PERCENT = 20;
+    private static final int BURSTS_PERCENT = 90;
+    private static final int RARE_WORK_PERCENT = 30;
+    private static final int FIRST_START_PERCENT = 12;
+
+    final EventCatalog events = new EventCatalog();
+    final Corpus corpus = new Corpus();
+    private final Space space;
+    private final Swarm swarm;
+    private final boolean crashesFirstStart;
+    private final List<Integer> surveyed;
+    private final List<Integer> working = new ArrayList<>();
+    private long electionNanos = SECOND;
+
+    Planner(Space space) {
+        this.space = space;
+        swarm = new Swarm(space);
+        crashesFirstStart = Tolerance.bearsCrashInFirstStart(space.system());
+        surveyed = space.nodeCounts();
+    }
+
+    int surveys() {
+        return surveyed.size();
+    }
+
+    List<Integer> nodeCounts() {
+        return List.copyOf(working);
+    }
+
+    long electionNanos() {
+        return electionNanos;
+    }
+
+    void learnSurvey(int index, Observation seen) {
+        if (index == 0 || seen.result() == ExitCode.VALID) {
+            working.add(surveyed.get(index));
+        }
+        if (index > 0) {
+            return;
+        }
+        boolean hadFailover =
+                seen.outageNanos()
+                        > (space.base().needs(Control.LEADER) ? 0 : SHORTEST_ELECTION_NANOS);
+        if (hadFailover) {
+            electionNanos = Math.max(SHORTEST_ELECTION_NANOS, seen.outageNanos());
+        }
+        seen.behaviours()
+                .forEach((name, nanos) -> {
+                    if (name.startsWith(Features.EVENT) && nanos != Features.NO_TIME) {
+                        String kind = name.substring(Features.EVENT.length());
+                        if (nanos < SURVEY_PAUSE_NANOS) {
+                            events.addOfOperations(kind);
+                        } else if (hadFailover
+                                && (nanos - SURVEY_PAUSE_NANOS)
+                                                % (SURVEY_PAUSE_NANOS + SURVEY_FAULT_NANOS)
+                                        <= electionNanos) {
+                            events.addOfFailover(kind);
+                        }
+                    }
+                });
+    }
+
+    Candidate draw(int index) {
+        Rng rng = Rng.of(space.base().seed(), index);
+        if (index < surveys()) {
+            return index == 0 ? withoutLeader(rng) : swarm.calm(surveyed.get(index), 2 * SECOND);
+        }
+        if (space.around() != null) {
+            Candidate finding =
+                    new Candidate(space.around(), space.around().spec().time().toNanos());
+            return index == surveys() ? finding : variant(finding, rng);
+        }
+        if (index < BRIEF_TRIES) {
+            Candidate whole = fresh(rng);
+            return new Candidate(
+                    whole.whole(),
+                    space.either(
+                            Space.Part.TIME,
+                            whole.endNanos(),
+                            Math.min(whole.endNanos(), 4 * electionNanos)));
+        }
+        return rng.percent(NEW_TAILS_PERCENT)
+                ? newTail(rng).orElseGet(() -> fresh(rng))
+                : fresh(rng);
+    }
+
+    /// Takes the leader away three times, for long; where none is known, each of three nodes in turn.
+    private Candidate withoutLeader(Rng rng) {
+        int nodes = surveyed.getFirst();
+        List<Fault> possible =
+                Stream.of(
+                                "pause leader",
+                                "partition leader",
+                                "kill leader",
+                                "pause one",
+                                "kill one")
+                        .map(Faults::named)
+                        .filter(space.faults(nodes)::contains)
+                        .toList();
+        if (nodes == 1
+                || possible.isEmpty()
+                || (space.base().services().areNamed() && !possible.getFirst().aimsAtTheLeader())) {
+            return swarm.calm(nodes, 2 * SECOND);
+        }
+        Fault fault = possible.getFirst();
+        List<NodeId> ids = space.base().services().nodes();
+        List<Strike> strikes = new ArrayList<>();
+        long at = SURVEY_PAUSE_NANOS;
+        for (int i = 0; i < Math.min(3, nodes); i++) {
+            Strike strike = new Strike(0, at, SURVEY_FAULT_NANOS, fault, rng.seed());
+            strikes.add(
+                    fault.aimsAtTheLeader()
+                            ? strike
+                            : strike.resolved(at, strike.aimedAt(ids.get(i), ids).orElseThrow()));
+            at = strike.endNanos() + SURVEY_PAUSE_NANOS;
+        }
+        Candidate calm = swarm.calm(nodes, at);
+        return calm.continued(0, strikes, calm.endNanos());
+    }
+
+    private Candidate fresh(Rng rng) {
+        List<Integer> counts =
+                Stream.concat(
+                                NODE_COUNTS.stream().filter(working::contains),
+                                Collections.nCopies(
+                                        NODE_COUNTS.contains(working.getFirst()) ? 0 : 10,
+                                        working.getFirst())
+                                        .stream())
+                        .toList();
+        // A quick system still has timers of about a second, such as that for a lost SYN.
+        long unit =
+                rng.logBetween(
+                        electionNanos,
+                        Math.clamp(SECOND, 4 * electionNanos / 3, 3 * electionNanos));
+        Candidate load = swarm.drawn(rng.oneOf(counts), unit, rng);
+        Window window = window(load, 0, load.endNanos(), unit, rng);
+        List<Strike> strikes = FaultStrategy.drawSome(window);
+        if (crashesFirstStart && rng.percent(FIRST_START_PERCENT)) {
+            strikes.addAll(CrashPoints.inFirstStart(window));
+        }
+        if (rng.percent(RARE_WORK_PERCENT)) {
+            strikes.addAll(CrashPoints.inRareWork(window, corpus));
+        }
+        if (rng.percent(BURSTS_PERCENT)) {
+            load =
+                    new Candidate(
+                            load.whole()
+                                    .withArrivals(
+                                            Bursts.around(
+                                                    strikes,
+                                                    load.whole().plan().arrivals(),
+                                                    window)),
+                            load.endNanos());
+        }
+        return load.continued(0, strikes, load.endNanos());
+    }
+
+    /// Cuts a kept plan where it shows something rare. If that is an event, a fault may fall on it.
+    private Optional<Candidate> newTail(Rng rng) {
+        Optional<String> event = rng.percent(50) ? events.any(rng) : Optional.empty();
+        boolean hitsEvent = event.isPresent();
+        Optional<Corpus.Entry> kept =
+                hitsEvent
+                        ? corpus.rarest(1, name -> Features.lastEvent(name).equals(event), rng)
+                        : corpus.rarest(
+                                (int) rng.logBetween(4, 40),
+                                name -> Features.lastEvent(name).filter(Event::isMessage).isEmpty(),
+                                rng);
+        return kept.map(entry -> {
+            long cut =
+                    Math.max(
+                            1,
+                            entry.atNanos()
+                                    + (hitsEvent
+                                            ? -Window.MILLI
+                                            : rng.logBetween(1_000, electionNanos)));
+            long end =
+                    space.either(
+                            Space.Part.TIME,
+                            entry.plan().endNanos(),
+                            Math.min(
+                                    entry.plan().longestNanos(),
+                                    cut + rng.logBetween(3 * electionNanos, 12 * electionNanos)));
+            Window window = window(entry.plan(), cut, end, electionNanos, rng);
+            List<Strike> tail = new ArrayList<>();
+            if (hitsEvent) {
+                EventRule.drawn(window, event.orElseThrow(), EventRule.ANY_KIND)
+                        .ifPresent(rule -> tail.addAll(rule.strikes(rng.logBetween(1, 6))));
+            }
+            tail.addAll(FaultStrategy.drawSome(window));
+            return entry.plan().continued(Math.min(cut, entry.plan().endNanos()), tail, end);
+        });
+    }
+
+    /// The same plan with other randomness from the start or from some time on, or with another tail.
+    private Candidate variant(Candidate finding, Rng rng) {
+        Scenario plan = finding.whole();
+        long end = finding.endNanos();
+        long cut = rng.between(0, end);
+        if (rng.percent(30) || plan.timing() == null) {
+            return new Candidate(plan.withSeed(rng.seed()), end);
+        }
+        return rng.percent(70)
+                ? new Candidate(
+                        plan.withTiming(
+                                plan.timing()
+                                        .branched(
+                                                cut + rng.between(0, 2 * electionNanos),
+                                                rng.seed())),
+                        end)
+                : finding.continued(
+                        cut,
+                        FaultStrategy.drawSome(window(finding, cut, end, electionNanos, rng)),
+                        end);
+    }
+
+    private Window window(Candidate plan, long fromNanos, long toNanos, long unitNanos, Rng rng) {
+        RunSpec spec = plan.whole().spec();
+        Timing timing = Objects.requireNonNullElse(plan.whole().timing(), Timing.CALM);
+        return new Window(
+                spec.with(space.faults(spec.nodes())),
+                fromNanos,
+                toNanos,
+                unitNanos,
+                timing,
+                space.pace(),
+                events,
+                rng);
+    }
+}

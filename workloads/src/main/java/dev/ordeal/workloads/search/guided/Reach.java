@@ -1,0 +1,72 @@
+package dev.ordeal.workloads.search.guided;
+
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.search.strategy.EventCatalog;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the tries of a search have reached, and what none has.
+///
+/// @param events the number of kinds of events, by their first word
+/// @param faults for each kind that may strike, whether it took effect
+/// @param expected what the system's description or programs expect sometimes, and whether it happened
+/// @param milestones the same for what nobody insists on
+public record Reach(
+        List<Integer> nodeCounts,
+        long electionNanos,
+        SortedMap<String, Integer> events,
+        SortedMap<String, Boolean> faults,
+        SortedMap<String, Boolean> expected,
+        SortedMap<String, Boolean> milestones) {
+    static Reach of(Space space, GuidedPlans search) {
+        Set<String> seen = search.behaviours();
+        Set<String> kinds =
+                Stream.of(Features.EVENT, Features.IN_START)
+                        .flatMap(beginning -> named(seen, beginning))
+                        .collect(Collectors.toSet());
+        SortedMap<String, Integer> events = new TreeMap<>();
+        kinds.forEach(kind -> events.merge(EventCatalog.verb(kind), 1, Integer::sum));
+        SortedMap<String, Boolean> faults = new TreeMap<>();
+        for (Fault fault :
+                space.around() == null
+                        ? space.faults(space.base().nodes())
+                        : space.around().spec().faults()) {
+            String name = Features.faultName(fault.text());
+            faults.put(name, seen.contains(Features.FAULT + name));
+        }
+        SortedMap<String, Boolean> expected = new TreeMap<>();
+        named(seen, Features.EXPECTED)
+                .forEach(what -> expected.put(what, seen.contains(Features.REACHED + what)));
+        SortedMap<String, Boolean> milestones = new TreeMap<>();
+        Explorable.of(space.system())
+                .milestones()
+                .forEach((what, words) ->
+                        milestones.put(
+                                what, kinds.stream().anyMatch(kind -> kind.contains(words))));
+        if (space.base().needs(Control.LEADER) && space.base().nodes() > 1) {
+            milestones.put(
+                    Features.NEW_LEADER, seen.contains(Features.REACHED + Features.NEW_LEADER));
+        }
+        milestones.put("a node called fsync", events.containsKey("fsync"));
+        return new Reach(
+                search.planner.nodeCounts(),
+                search.planner.electionNanos(),
+                events,
+                faults,
+                expected,
+                milestones);
+    }
+
+    private static Stream<String> named(Set<String> behaviours, String beginning) {
+        return behaviours.stream()
+                .filter(name -> name.startsWith(beginning))
+                .map(name -> name.substring(beginning.length()));
+    }
+}

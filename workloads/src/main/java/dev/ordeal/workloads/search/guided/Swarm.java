@@ -1,0 +1,156 @@
+package dev.ordeal.workloads.search.guided;
+
+import dev.ordeal.nemesis.cluster.DiskKind;
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.simulated.Conditions;
+import dev.ordeal.nemesis.simulated.SimulatedSystems;
+import dev.ordeal.nemesis.simulated.Tuning;
+import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.SystemOption;
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.plan.FaultPace;
+import dev.ordeal.workloads.plan.Load;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.coverage.Candidate;
+import dev.ordeal.workloads.search.strategy.Window;
+import dev.ordeal.workloads.sim.Draw;
+import dev.ordeal.workloads.sim.Simulation;
+import dev.ordeal.workloads.workload.OperationMix;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/// Draws what a try has beside its strikes: its load, its settings, and the speed and kind of its machines.
+final class Swarm {
+    private static final long SECOND = 1_000 * Window.MILLI;
+
+    private static final int MOST_CLIENTS_OF_NODE = 16;
+
+    private final Space space;
+    private final RunSpec base;
+    private final TestedSystem system;
+
+    Swarm(Space space) {
+        this.space = space;
+        this.base = space.base();
+        this.system = space.system();
+    }
+
+    /// The part of a specification that is drawn.
+    private record Size(
+            int nodes, int clients, long rate, int keys, long timeNanos, long timeoutNanos) {}
+
+    /// A try with the usual settings on quick machines, whose clients notice soon when the system answers again.
+    Candidate calm(int nodes, long lengthNanos) {
+        Size size = new Size(nodes, 10 * nodes, 20, 3, lengthNanos, SECOND);
+        RunSpec spec = spec(size, base.seed(), base.options());
+        return new Candidate(
+                scenario(spec, OperationMix.CHANGES, Timing.CALM), spec.time().toNanos());
+    }
+
+    /// Its load is twice as long as it runs, so that it has room for new tails.
+    Candidate drawn(int nodes, long electionNanos, Rng rng) {
+        long length =
+                space.either(
+                        Space.Part.TIME,
+                        base.time().toNanos(),
+                        Math.max(
+                                SECOND,
+                                rng.logBetween(8 * electionNanos, 28 * electionNanos)
+                                        / (nodes == 1 ? 2 : 1)));
+        long rate = Math.max(1, rng.logBetween(100, 700) * SECOND / length);
+        long timeout =
+                Math.clamp(
+                        rng.logBetween(2 * electionNanos / 3, 5 * electionNanos),
+                        SECOND / 5,
+                        10 * SECOND);
+        // Enough that a node which answers nobody is still asked.
+        int clientsOfNode =
+                Math.clamp(3 * rate * timeout / SECOND / nodes / 2, 4, MOST_CLIENTS_OF_NODE);
+        Size size =
+                new Size(
+                        nodes,
+                        nodes * clientsOfNode,
+                        rate,
+                        (int) rng.logBetween(1, 16),
+                        2 * length,
+                        timeout);
+        Map<String, String> options = new TreeMap<>();
+        Explorable.of(system)
+                .settings()
+                .forEach((name, values) -> options.put(name, rng.oneOf(values)));
+        options.putAll(base.options());
+        // Slower machines would never elect a leader, or answer in time.
+        long slowest =
+                Math.min(
+                                electionNanos,
+                                space.either(Space.Part.TIMEOUT, base.timeout().toNanos(), timeout))
+                        / 12;
+        boolean hasSlowLinks = rng.percent(60);
+        boolean hasSlowDisks = rng.percent(hasSlowLinks ? 15 : 65);
+        Timing timing =
+                new Timing(
+                        speed(hasSlowLinks, slowest, rng),
+                        speed(hasSlowDisks, slowest / 2, rng),
+                        rng.percent(30),
+                        List.of());
+        return new Candidate(
+                scenario(
+                        spec(size, rng.seed(), options),
+                        rng.percent(50)
+                                ? OperationMix.NONE
+                                : rng.oneOf(List.of(OperationMix.values())),
+                        timing),
+                length);
+    }
+
+    /// Slow machines widen the moments in which things can cross.
+    private static long speed(boolean isSlow, long slowestNanos, Rng rng) {
+        return isSlow
+                ? rng.logBetween(slowestNanos / 5, slowestNanos)
+                : rng.logBetween(50_000, slowestNanos / 8);
+    }
+
+    private RunSpec spec(Size size, long seed, Map<String, String> options) {
+        return new RunSpec(
+                base.workload(),
+                base.system(),
+                List.of(),
+                space.either(
+                        Space.Part.TIME,
+                        base.time(),
+                        Duration.ofMillis(size.timeNanos / Window.MILLI)),
+                seed,
+                size.nodes,
+                space.either(Space.Part.CLIENTS, base.clients(), size.clients),
+                space.either(Space.Part.RATE, base.rate(), (double) size.rate),
+                space.either(Space.Part.KEYS, base.keys(), size.keys),
+                space.either(
+                        Space.Part.TIMEOUT,
+                        base.timeout(),
+                        Duration.ofMillis(size.timeoutNanos / Window.MILLI)),
+                base.cluster(),
+                base.bug(),
+                options,
+                false);
+    }
+
+    private Scenario scenario(RunSpec spec, OperationMix mix, Timing timing) {
+        Tuning usual = Simulation.tuning(spec);
+        Tuning tuning =
+                SimulatedSystems.named(spec.system())
+                        .map(ours ->
+                                ours.withOptions(
+                                        usual,
+                                        SystemOption.values(system.options(), spec.options())))
+                        .orElse(usual);
+        return new Draw(spec, mix, FaultPace.USUAL, Conditions.calm(tuning), Load.PLAIN)
+                .scenario()
+                .withDisk(Objects.requireNonNullElse(space.disk(), DiskKind.drawn(spec.seed())))
+                .withTiming(timing);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.ordeal.workloads.search.guided;
+
+import dev.ordeal.workloads.session.ExitCode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/// Counts what the tries of a search have shown.
+final class Tally {
+    private static final int CURVE_POINTS = 20;
+
+    private final Map<ExitCode, Integer> results = new EnumMap<>(ExitCode.class);
+    private final Map<String, SearchSummary.Doubt> doubts = new LinkedHashMap<>();
+    private final List<Discovery> discoveries = new ArrayList<>();
+
+    /// The number of behaviours after each try that added some.
+    private final NavigableMap<Integer, Integer> curve = new TreeMap<>(Map.of(0, 0));
+
+    private int tries;
+    private long virtualNanos;
+
+    /// @param plan where the plan is, if the try is the first with its cause
+    void add(Journal.Line line, Path plan) {
+        Observation seen = line.lesson().observation();
+        tries++;
+        results.merge(seen.result(), 1, Integer::sum);
+        virtualNanos += seen.virtualNanos();
+        if (!seen.behaviours().isEmpty()) {
+            curve.put(tries, behavioursAfter(tries) + seen.behaviours().size());
+        }
+        if (line.discovery() != null) {
+            discoveries.add(line.discovery());
+        } else if (seen.result() != ExitCode.VIOLATED && !seen.cause().isEmpty()) {
+            doubts.merge(
+                    seen.cause(),
+                    new SearchSummary.Doubt(seen.cause(), seen.sentence(), 1, plan.toString()),
+                    SearchSummary.Doubt::and);
+        }
+    }
+
+    private int behavioursAfter(int count) {
+        return Objects.requireNonNull(curve.floorEntry(count)).getValue();
+    }
+
+    boolean knowsCauseOf(Observation seen) {
+        return doubts.containsKey(seen.cause())
+                || discoveries.stream().anyMatch(found -> found.explains(seen));
+    }
+
+    SearchSummary summary(Reach reach) {
+        List<Integer> points =
+                IntStream.rangeClosed(1, CURVE_POINTS)
+                        .mapToObj(
+                                point -> behavioursAfter(Math.ceilDiv(tries * point, CURVE_POINTS)))
+                        .toList();
+        return new SearchSummary(
+                new EnumMap<>(results),
+                virtualNanos,
+                points,
+                reach,
+                List.copyOf(doubts.values()),
+                List.copyOf(discoveries));
+    }
+
+    long virtualNanos() {
+        return virtualNanos;
+    }
+}

@@ -1,0 +1,95 @@
+package dev.ordeal.workloads.search.strategy;
+
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.virtual.world.Event;
+import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.coverage.Corpus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Crashes a node once at each of many places, mostly between two steps on its disk, and restarts it at once. So one try tests many
+/// recoveries.
+public record CrashPoints() implements FaultStrategy {
+    @Override
+    public int weight(Window window) {
+        return 6;
+    }
+
+    @Override
+    public List<Strike> strikes(Window window) {
+        Rng rng = window.rng();
+        List<Fault> crashes = window.faultsOfOne(EventRule.CRASHES);
+        List<Strike> strikes = new ArrayList<>();
+        // An ordinary write can tear in many ways, so some tries have nothing else.
+        boolean isOrdinary = rng.percent(30);
+        EventCatalog events = window.events();
+        for (long count = rng.logBetween(8, 32); count > 0 && !crashes.isEmpty(); count--) {
+            Optional<String> event =
+                    (isOrdinary
+                                    ? events.ofOperationsOnDisk(rng)
+                                    : events.ofDisk(rng).filter(kind -> rng.percent(75)))
+                            .or(() -> events.any(rng));
+            // A rare event may come only once, so its strike must wait early.
+            event.ifPresent(kind ->
+                    strikes.add(
+                            new EventRule(
+                                            window,
+                                            kind,
+                                            rng.oneOf(crashes),
+                                            EventRule.isAfter(kind, rng)
+                                                    ? EventRule.Side.AFTER
+                                                    : EventRule.Side.BEFORE,
+                                            true,
+                                            false)
+                                    .strike(Math.min(window.anyTime(), window.anyTime()), 1)));
+        }
+        return strikes;
+    }
+
+    /// The same in the work that follows rare events, such as the receipt of a snapshot. Its calls are of usual kinds, so that no other
+    /// trigger tells them apart. A strike whose event does not come costs nothing.
+    public static List<Strike> inRareWork(Window window, Corpus corpus) {
+        Rng rng = window.rng();
+        List<Fault> crashes = window.faultsOfOne(EventRule.CRASHES);
+        List<Strike> strikes = new ArrayList<>();
+        for (long count = rng.between(4, 12); count > 0 && !crashes.isEmpty(); count--) {
+            corpus.rareEvent(rng.percent(50) ? Event::isOfDisk : EventCatalog::isLine, rng)
+                    .map(event ->
+                            new Trigger(event, 1, rng.percent(50))
+                                    .atDiskCall((int) rng.logBetween(1, 8)))
+                    .ifPresent(trigger ->
+                            strikes.add(
+                                    window.strike(
+                                                    window.part().fromNanos(),
+                                                    Window.MILLI,
+                                                    rng.oneOf(crashes))
+                                            .triggeredBy(trigger)));
+        }
+        return strikes;
+    }
+
+    /// The same in the first start of the nodes.
+    public static List<Strike> inFirstStart(Window window) {
+        Rng rng = window.rng();
+        List<Fault> crashes = window.faultsOfOne(EventRule.CRASHES);
+        List<Strike> strikes = new ArrayList<>();
+        for (int i = 0; i < 4 && !crashes.isEmpty(); i++) {
+            window.events()
+                    .ofStart(rng)
+                    .map(event ->
+                            new Trigger(
+                                            event,
+                                            (int) rng.logBetween(1, 2L * window.spec().nodes()),
+                                            rng.percent(50))
+                                    .ofStart())
+                    .ifPresent(trigger ->
+                            strikes.add(
+                                    window.strike(0, Window.MILLI, rng.oneOf(crashes))
+                                            .triggeredBy(trigger)));
+        }
+        return strikes;
+    }
+}

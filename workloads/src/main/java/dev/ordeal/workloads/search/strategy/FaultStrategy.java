@@ -1,0 +1,60 @@
+package dev.ordeal.workloads.search.strategy;
+
+import dev.ordeal.nemesis.fault.Chore;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.search.Rng;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/// A way to choose faults. No way wins everywhere, and one can hide the bugs of another: so most tries have a single one.
+public interface FaultStrategy {
+    List<FaultStrategy> ALL =
+            List.of(
+                    new MixedFaults(),
+                    new LinkByLink(),
+                    new AtEvents(),
+                    new CrashPoints(),
+                    new Blackouts(),
+                    new BareQuorums(),
+                    new RollingAbsences(),
+                    new Delays());
+
+    /// How often it is drawn, beside the others.
+    int weight(Window window);
+
+    /// Empty if it has none of its faults.
+    List<Strike> strikes(Window window);
+
+    static List<Strike> drawSome(Window window) {
+        Rng rng = window.rng();
+        List<FaultStrategy> remaining = new ArrayList<>();
+        ALL.forEach(strategy ->
+                remaining.addAll(Collections.nCopies(strategy.weight(window), strategy)));
+        List<Strike> strikes = new ArrayList<>();
+        while (!remaining.isEmpty() && (strikes.isEmpty() || rng.percent(30))) {
+            FaultStrategy strategy = rng.oneOf(remaining);
+            remaining.removeIf(strategy::equals);
+            strikes.addAll(strategy.strikes(strikes.isEmpty() ? window : window.part()));
+        }
+        if (strikes.isEmpty() || rng.percent(40)) {
+            strikes.addAll(chores(window));
+        }
+        return strikes;
+    }
+
+    /// Some of the system's chores, so that faults can fall into them.
+    private static List<Strike> chores(Window window) {
+        Rng rng = window.rng();
+        List<Strike> strikes = new ArrayList<>();
+        for (Fault chore : window.faults(Chore.class::isInstance)) {
+            for (long repeats = rng.percent(70) ? rng.logBetween(2, 20) : 0;
+                    repeats > 0;
+                    repeats--) {
+                strikes.add(new Strike(0, window.anyTime(), Window.MILLI, chore, rng.seed()));
+            }
+        }
+        return strikes;
+    }
+}
