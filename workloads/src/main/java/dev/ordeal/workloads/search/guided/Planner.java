@@ -19,6 +19,7 @@ import dev.ordeal.workloads.search.strategy.CrashPoints;
 import dev.ordeal.workloads.search.strategy.EventCatalog;
 import dev.ordeal.workloads.search.strategy.EventRule;
 import dev.ordeal.workloads.search.strategy.FaultStrategy;
+import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.ArrayList;
@@ -39,17 +40,8 @@ final class Planner {
     /// A shorter outage was no election.
     private static final long SHORTEST_ELECTION_NANOS = SECOND / 5;
 
-    /// How often each number of nodes is drawn. Three show most of what five do, and cost less.
-    private static final List<Integer> NODE_COUNTS =
-            List.of(3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 4, 1, 1, 1, 1);
-
     /// So many tries are brief, because a shallow bug is then cheap to find and to shrink.
     private static final int BRIEF_TRIES = 16;
-
-    private static final int NEW_TAILS_PERCENT = 20;
-    private static final int BURSTS_PERCENT = 90;
-    private static final int RARE_WORK_PERCENT = 30;
-    private static final int FIRST_START_PERCENT = 12;
 
     final EventCatalog events = new EventCatalog();
     final Corpus corpus = new Corpus();
@@ -127,7 +119,7 @@ final class Planner {
                             whole.endNanos(),
                             Math.min(whole.endNanos(), 4 * electionNanos)));
         }
-        return rng.percent(NEW_TAILS_PERCENT)
+        return rng.percent(Weights.MUTATION_PERCENT)
                 ? newTail(rng).orElseGet(() -> fresh(rng))
                 : fresh(rng);
     }
@@ -169,9 +161,9 @@ final class Planner {
     private Candidate fresh(Rng rng) {
         List<Integer> counts =
                 Stream.concat(
-                                NODE_COUNTS.stream().filter(working::contains),
+                                Weights.NODE_COUNTS.stream().filter(working::contains),
                                 Collections.nCopies(
-                                        NODE_COUNTS.contains(working.getFirst()) ? 0 : 10,
+                                        Weights.NODE_COUNTS.contains(working.getFirst()) ? 0 : 10,
                                         working.getFirst())
                                         .stream())
                         .toList();
@@ -183,13 +175,13 @@ final class Planner {
         Candidate load = swarm.drawn(rng.oneOf(counts), unit, rng);
         Window window = window(load, 0, load.endNanos(), unit, rng);
         List<Strike> strikes = FaultStrategy.drawSome(window);
-        if (crashesFirstStart && rng.percent(FIRST_START_PERCENT)) {
+        if (crashesFirstStart && rng.percent(Weights.FIRST_START_CRASH_PERCENT)) {
             strikes.addAll(CrashPoints.inFirstStart(window));
         }
-        if (rng.percent(RARE_WORK_PERCENT)) {
+        if (rng.percent(Weights.RARE_WORK_CRASH_PERCENT)) {
             strikes.addAll(CrashPoints.inRareWork(window, corpus));
         }
-        if (rng.percent(BURSTS_PERCENT)) {
+        if (rng.percent(Weights.BURSTS_PERCENT)) {
             load =
                     new Candidate(
                             load.whole()
@@ -205,7 +197,8 @@ final class Planner {
 
     /// Cuts a kept plan where it shows something rare. If that is an event, a fault may fall on it.
     private Optional<Candidate> newTail(Rng rng) {
-        Optional<String> event = rng.percent(50) ? events.any(rng) : Optional.empty();
+        Optional<String> event =
+                rng.percent(Weights.MUTATION_AT_EVENT_PERCENT) ? events.any(rng) : Optional.empty();
         boolean hitsEvent = event.isPresent();
         Optional<Corpus.Entry> kept =
                 hitsEvent
@@ -232,7 +225,7 @@ final class Planner {
             Window window = window(entry.plan(), cut, end, electionNanos, rng);
             List<Strike> tail = new ArrayList<>();
             if (hitsEvent) {
-                EventRule.drawn(window, event.orElseThrow(), EventRule.ANY_KIND)
+                EventRule.drawn(window, event.orElseThrow(), Weights.FAULTS_AT_EVENTS)
                         .ifPresent(rule -> tail.addAll(rule.strikes(rng.logBetween(1, 6))));
             }
             tail.addAll(FaultStrategy.drawSome(window));
@@ -245,10 +238,10 @@ final class Planner {
         Scenario plan = finding.whole();
         long end = finding.endNanos();
         long cut = rng.between(0, end);
-        if (rng.percent(30) || plan.timing() == null) {
+        if (rng.percent(Weights.AROUND_NEW_SEED_PERCENT) || plan.timing() == null) {
             return new Candidate(plan.withSeed(rng.seed()), end);
         }
-        return rng.percent(70)
+        return rng.percent(Weights.AROUND_BRANCH_PERCENT)
                 ? new Candidate(
                         plan.withTiming(
                                 plan.timing()

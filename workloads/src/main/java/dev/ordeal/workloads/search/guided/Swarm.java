@@ -14,6 +14,7 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.coverage.Candidate;
+import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
 import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.workloads.sim.Simulation;
@@ -90,18 +91,22 @@ final class Swarm {
                                 electionNanos,
                                 space.either(Space.Part.TIMEOUT, base.timeout().toNanos(), timeout))
                         / 12;
-        boolean hasSlowLinks = rng.percent(60);
-        boolean hasSlowDisks = rng.percent(hasSlowLinks ? 15 : 65);
+        boolean hasSlowLinks = rng.percent(Weights.SLOW_LINKS_PERCENT);
+        boolean hasSlowDisks =
+                rng.percent(
+                        hasSlowLinks
+                                ? Weights.SLOW_DISKS_WITH_SLOW_LINKS_PERCENT
+                                : Weights.SLOW_DISKS_WITH_FAST_LINKS_PERCENT);
         Timing timing =
                 new Timing(
                         speed(hasSlowLinks, slowest, rng),
                         speed(hasSlowDisks, slowest / 2, rng),
-                        rng.percent(30),
+                        rng.percent(Weights.CUTS_RESET_PERCENT),
                         List.of());
         return new Candidate(
                 scenario(
                         spec(size, rng.seed(), options),
-                        rng.percent(50)
+                        rng.percent(Weights.DEFAULT_OPERATION_MIX_PERCENT)
                                 ? OperationMix.NONE
                                 : rng.oneOf(List.of(OperationMix.values())),
                         timing),

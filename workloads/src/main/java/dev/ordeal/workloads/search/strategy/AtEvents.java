@@ -10,7 +10,7 @@ import java.util.List;
 record AtEvents() implements FaultStrategy {
     @Override
     public int weight(Window window) {
-        return 3;
+        return Weights.AT_EVENTS;
     }
 
     @Override
@@ -20,7 +20,7 @@ record AtEvents() implements FaultStrategy {
         for (long rules = rng.logBetween(1, 4); rules > 0; rules--) {
             window.events()
                     .any(rng)
-                    .flatMap(event -> EventRule.drawn(window, event, EventRule.ANY_KIND))
+                    .flatMap(event -> EventRule.drawn(window, event, Weights.FAULTS_AT_EVENTS))
                     .ifPresent(rule -> strikes.addAll(rule.strikes(rng.logBetween(2, 12))));
         }
         return strikes;

@@ -15,11 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// that event: nobody else can make up for what it forgets. Nodes also lag in turn, and one failover is cut short by the next.
 record BareQuorums() implements FaultStrategy {
     private static final String ANY_SEND = Event.SEND + " *";
-    private static final int CASCADES_PERCENT = 25;
-
-    /// A cascade takes the first that is possible: a partitioned node still accepts requests.
-    private static final List<String> ABSENCES =
-            List.of("partition", "partition", "partition", "kill", "kill", "power", "pause");
 
     /// At which event the minority is exchanged, and how.
     ///
@@ -33,23 +28,26 @@ record BareQuorums() implements FaultStrategy {
 
     @Override
     public int weight(Window window) {
-        return 12;
+        return Weights.BARE_QUORUMS;
     }
 
     @Override
     public List<Strike> strikes(Window window) {
         Rng rng = window.rng();
-        List<Fault> possible = window.faultsOfOne(ABSENCES);
+        List<Fault> possible = window.faultsOfOne(Weights.QUORUM_ABSENCES);
         List<Strike> strikes = new ArrayList<>();
         if (possible.isEmpty() || window.minority() == 0) {
             return strikes;
         }
-        boolean cascades = rng.percent(CASCADES_PERCENT);
+        boolean cascades = rng.percent(Weights.QUORUM_CASCADE_PERCENT);
         List<Fault> absences = cascades ? List.of(possible.getFirst()) : someOf(possible, rng);
         List<Exchange> exchanges =
                 cascades
                         ? cascade(window)
-                        : Stream.generate(() -> exchange(window, rng.percent(45)))
+                        : Stream.generate(() ->
+                                        exchange(
+                                                window,
+                                                rng.percent(Weights.QUORUM_SETTLED_PERCENT)))
                                 .limit(rng.logBetween(2, 8))
                                 .toList();
         long election = window.electionNanos();
@@ -61,7 +59,8 @@ record BareQuorums() implements FaultStrategy {
             strikes.addAll(leg(window, at, exchange, rng.oneOf(absences)));
             // Clients see what a crash in a failover has done only if the new quorum serves them.
             exchange =
-                    exchange.isCrashInFailover() && rng.percent(80)
+                    exchange.isCrashInFailover()
+                                    && rng.percent(Weights.QUORUM_SETTLED_AFTER_CRASH_PERCENT)
                             ? exchange(window, true)
                             : rng.oneOf(exchanges);
         }
@@ -69,7 +68,9 @@ record BareQuorums() implements FaultStrategy {
     }
 
     private static List<Fault> someOf(List<Fault> faults, Rng rng) {
-        return rng.percent(20) ? List.of(rng.oneOf(faults)) : faults;
+        return rng.percent(Weights.QUORUM_ONE_KIND_OF_ABSENCE_PERCENT)
+                ? List.of(rng.oneOf(faults))
+                : faults;
     }
 
     /// One failover after the other is cut short at the same event, so that each node is left with a past that the others do not share.
@@ -86,13 +87,17 @@ record BareQuorums() implements FaultStrategy {
         EventCatalog events = window.events();
 
         Optional<String> drawn =
-                rng.percent(15)
+                rng.percent(Weights.QUORUM_ANY_EVENT_PERCENT)
                         ? events.any(rng)
                         : isSettled ? events.ofOperations(rng) : events.ofFailover(rng);
         String event = drawn.orElse(ANY_SEND);
-        // A message may be a promise, and a write a half of one.
-        int crashPercent = EventCatalog.isLine(event) ? 25 : 70;
-        List<Fault> crashes = window.faultsOfOne(EventRule.CRASHES);
+        // Crash more often at sends and writes: the node may have acknowledged something
+        // that is not durable yet.
+        int crashPercent =
+                EventCatalog.isLine(event)
+                        ? Weights.QUORUM_CRASH_AT_LOG_LINE_PERCENT
+                        : Weights.QUORUM_CRASH_AT_CALL_PERCENT;
+        List<Fault> crashes = window.faultsOfOne(Weights.CRASHES);
         return new Exchange(
                 event,
                 isSettled,
@@ -105,14 +110,27 @@ record BareQuorums() implements FaultStrategy {
         Trigger trigger =
                 new Trigger(
                                 exchange.event,
-                                rng.percent(exchange.isSettled ? 40 : 85) ? 1 : 2,
+                                rng.percent(
+                                                exchange.isSettled
+                                                        ? Weights
+                                                                .QUORUM_FIRST_EVENT_IF_SETTLED_PERCENT
+                                                        : Weights
+                                                                .QUORUM_FIRST_EVENT_IN_FAILOVER_PERCENT)
+                                        ? 1
+                                        : 2,
                                 EventRule.isAfter(exchange.event, rng))
                         .ofRelay();
         List<Strike> strikes = new ArrayList<>();
         long delay;
         if (exchange.crash == null) {
-            delay = rng.percent(40) ? 0 : rng.between(0, 4 * roundTrip);
-        } else if (rng.percent(Event.isOfDisk(exchange.event) ? 55 : 15)) {
+            delay =
+                    rng.percent(Weights.QUORUM_IMMEDIATE_EXCHANGE_PERCENT)
+                            ? 0
+                            : rng.between(0, 4 * roundTrip);
+        } else if (rng.percent(
+                Event.isOfDisk(exchange.event)
+                        ? Weights.QUORUM_EARLY_RESTART_AT_DISK_PERCENT
+                        : Weights.QUORUM_EARLY_RESTART_ELSEWHERE_PERCENT)) {
             // The others first build on what it has recovered.
             delay =
                     3 * roundTrip

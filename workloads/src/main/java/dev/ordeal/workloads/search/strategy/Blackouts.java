@@ -12,14 +12,14 @@ import java.util.List;
 record Blackouts() implements FaultStrategy {
     @Override
     public int weight(Window window) {
-        return window.spec().nodes() == 1 ? 14 : 2;
+        return window.spec().nodes() == 1 ? Weights.BLACKOUTS_OF_SINGLE_NODE : Weights.BLACKOUTS;
     }
 
     @Override
     public List<Strike> strikes(Window window) {
         Rng rng = window.rng();
         List<Fault> crashes =
-                window.faults(EventRule.CRASHES, fault -> fault.variant().startsWith("all"));
+                window.faults(Weights.CRASHES, fault -> fault.variant().startsWith("all"));
         long election = window.electionNanos();
         List<Strike> strikes = new ArrayList<>();
         for (long at = window.fromNanos() + rng.between(0, election);

@@ -26,7 +26,7 @@ public final class Bursts {
         Rng rng = window.rng();
         Bursts bursts = new Bursts(arrivals, rng);
         long size = rng.between(3, 8);
-        boolean readsLate = rng.percent(80);
+        boolean readsLate = rng.percent(Weights.BURST_LATE_READS_PERCENT);
         for (Strike strike : strikes) {
             if (strike.trigger() != null
                     || strike.fault().isBackground()
@@ -36,7 +36,7 @@ public final class Bursts {
             long at = strike.atNanos();
             long end = strike.endNanos();
 
-            int nodes = rng.percent(75) ? window.spec().nodes() : 1;
+            int nodes = rng.percent(Weights.BURST_AT_ONE_NODE_PERCENT) ? window.spec().nodes() : 1;
             long chosen = rng.between(0, nodes - 1);
             // Mostly one node alone is asked, because requests at the others can hide what becomes
             // of its own.

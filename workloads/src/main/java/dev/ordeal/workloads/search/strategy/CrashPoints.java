@@ -15,22 +15,25 @@ import java.util.Optional;
 public record CrashPoints() implements FaultStrategy {
     @Override
     public int weight(Window window) {
-        return 6;
+        return Weights.CRASH_POINTS;
     }
 
     @Override
     public List<Strike> strikes(Window window) {
         Rng rng = window.rng();
-        List<Fault> crashes = window.faultsOfOne(EventRule.CRASHES);
+        List<Fault> crashes = window.faultsOfOne(Weights.CRASHES);
         List<Strike> strikes = new ArrayList<>();
         // An ordinary write can tear in many ways, so some tries have nothing else.
-        boolean isOrdinary = rng.percent(30);
+        boolean isOrdinary = rng.percent(Weights.CRASH_ONLY_IN_OPERATIONS_PERCENT);
         EventCatalog events = window.events();
         for (long count = rng.logBetween(8, 32); count > 0 && !crashes.isEmpty(); count--) {
             Optional<String> event =
                     (isOrdinary
                                     ? events.ofOperationsOnDisk(rng)
-                                    : events.ofDisk(rng).filter(kind -> rng.percent(75)))
+                                    : events.ofDisk(rng)
+                                            .filter(kind ->
+                                                    rng.percent(
+                                                            Weights.CRASH_AT_DISK_EVENT_PERCENT)))
                             .or(() -> events.any(rng));
             // A rare event may come only once, so its strike must wait early.
             event.ifPresent(kind ->
@@ -53,12 +56,16 @@ public record CrashPoints() implements FaultStrategy {
     /// trigger tells them apart. A strike whose event does not come costs nothing.
     public static List<Strike> inRareWork(Window window, Corpus corpus) {
         Rng rng = window.rng();
-        List<Fault> crashes = window.faultsOfOne(EventRule.CRASHES);
+        List<Fault> crashes = window.faultsOfOne(Weights.CRASHES);
         List<Strike> strikes = new ArrayList<>();
         for (long count = rng.between(4, 12); count > 0 && !crashes.isEmpty(); count--) {
-            corpus.rareEvent(rng.percent(50) ? Event::isOfDisk : EventCatalog::isLine, rng)
+            corpus.rareEvent(
+                            rng.percent(Weights.RARE_WORK_ON_DISK_PERCENT)
+                                    ? Event::isOfDisk
+                                    : EventCatalog::isLine,
+                            rng)
                     .map(event ->
-                            new Trigger(event, 1, rng.percent(50))
+                            new Trigger(event, 1, rng.percent(Weights.RARE_WORK_AFTER_CALL_PERCENT))
                                     .atDiskCall((int) rng.logBetween(1, 8)))
                     .ifPresent(trigger ->
                             strikes.add(
@@ -74,7 +81,7 @@ public record CrashPoints() implements FaultStrategy {
     /// The same in the first start of the nodes.
     public static List<Strike> inFirstStart(Window window) {
         Rng rng = window.rng();
-        List<Fault> crashes = window.faultsOfOne(EventRule.CRASHES);
+        List<Fault> crashes = window.faultsOfOne(Weights.CRASHES);
         List<Strike> strikes = new ArrayList<>();
         for (int i = 0; i < 4 && !crashes.isEmpty(); i++) {
             window.events()
@@ -83,7 +90,7 @@ public record CrashPoints() implements FaultStrategy {
                             new Trigger(
                                             event,
                                             (int) rng.logBetween(1, 2L * window.spec().nodes()),
-                                            rng.percent(50))
+                                            rng.percent(Weights.FIRST_START_AFTER_CALL_PERCENT))
                                     .ofStart())
                     .ifPresent(trigger ->
                             strikes.add(

@@ -10,7 +10,7 @@ import java.util.Optional;
 record Delays() implements FaultStrategy {
     @Override
     public int weight(Window window) {
-        return 2;
+        return Weights.DELAYS;
     }
 
     @Override
@@ -19,12 +19,13 @@ record Delays() implements FaultStrategy {
         EventCatalog events = window.events();
         List<Strike> strikes = new ArrayList<>();
         for (long rules = rng.logBetween(1, 4); rules > 0; rules--) {
-            boolean holds = rng.percent(50);
+            boolean holds = rng.percent(Weights.DELAY_MESSAGE_PERCENT);
             Optional<String> event =
                     holds
                             ? events.message(rng)
                             : events.ofDisk(rng)
-                                    .filter(kind -> rng.percent(70))
+                                    .filter(kind ->
+                                            rng.percent(Weights.STARVE_AT_DISK_EVENT_PERCENT))
                                     .or(() -> events.any(rng));
             event.flatMap(kind -> EventRule.drawn(window, kind, List.of(holds ? "hold" : "starve")))
                     .ifPresent(rule -> strikes.addAll(rule.strikes(rng.logBetween(2, 16))));

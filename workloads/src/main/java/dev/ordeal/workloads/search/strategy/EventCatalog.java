@@ -92,7 +92,10 @@ public final class EventCatalog {
 
     /// Mostly the last, with which the new leader begins its work.
     Optional<String> lateInFailover(Rng rng) {
-        int fromEnd = rng.percent(50) ? 1 : (int) rng.logBetween(1, ofFailover.size());
+        int fromEnd =
+                rng.percent(Weights.LAST_FAILOVER_EVENT_PERCENT)
+                        ? 1
+                        : (int) rng.logBetween(1, ofFailover.size());
         return ofFailover.reversed().stream().skip(fromEnd - 1L).findFirst();
     }
 
@@ -133,7 +136,7 @@ public final class EventCatalog {
                 rng.oneOf(
                         sorts.subList(
                                 0,
-                                rng.percent(50)
+                                rng.percent(Weights.ALL_SORTS_OF_EVENTS_PERCENT)
                                         ? sorts.size()
                                         : Math.min(sorts.size(), FIRST_SORTS)));
         return Optional.of(sizes.get((int) rng.logBetween(1, sizes.size()) - 1));

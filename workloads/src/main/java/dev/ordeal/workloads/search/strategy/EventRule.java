@@ -22,27 +22,6 @@ public record EventRule(
         SOON_AFTER
     }
 
-    /// Mostly power failures, which undo more.
-    static final List<String> CRASHES = List.of("power", "power", "kill");
-
-    /// Crashes are most frequent, because the exact place matters most for them.
-    public static final List<String> ANY_KIND =
-            List.of(
-                    "power",
-                    "power",
-                    "power",
-                    "power",
-                    "kill",
-                    "kill",
-                    "partition",
-                    "partition",
-                    "partition",
-                    "pause",
-                    "swizzle",
-                    "fail",
-                    "fail",
-                    "hold");
-
     /// Empty if none of these kinds of fault fits the event.
     public static Optional<EventRule> drawn(Window window, String event, List<String> kinds) {
         Rng rng = window.rng();
@@ -58,7 +37,11 @@ public record EventRule(
         }
         List<Fault> variants = rng.oneOf(choices);
         List<Fault> ofOne = variants.stream().filter(EventRule::hitsOne).toList();
-        Fault fault = rng.oneOf(!ofOne.isEmpty() && rng.percent(40) ? ofOne : variants);
+        Fault fault =
+                rng.oneOf(
+                        !ofOne.isEmpty() && rng.percent(Weights.SINGLE_NODE_VARIANT_PERCENT)
+                                ? ofOne
+                                : variants);
         if (fault instanceof CallFault) {
             return Optional.of(new EventRule(window, event, fault, Side.BEFORE, false, false));
         }
@@ -77,8 +60,8 @@ public record EventRule(
                         event,
                         fault,
                         rng.oneOf(sides),
-                        isCrash(fault) && rng.percent(65),
-                        rng.percent(12)));
+                        isCrash(fault) && rng.percent(Weights.IMMEDIATE_RESTART_PERCENT),
+                        rng.percent(Weights.HIT_ANY_NODE_PERCENT)));
     }
 
     /// The node at the event takes the place of a leader.
@@ -90,7 +73,10 @@ public record EventRule(
 
     /// Draws the side of a crash. Most can go wrong when a message is out, or a write is not yet durable.
     static boolean isAfter(String event, Rng rng) {
-        return rng.percent(event.startsWith("fsync ") ? 20 : 80);
+        return rng.percent(
+                event.startsWith("fsync ")
+                        ? Weights.CRASH_AFTER_FSYNC_PERCENT
+                        : Weights.CRASH_AFTER_OTHER_CALL_PERCENT);
     }
 
     static boolean hitsOne(Fault fault) {
@@ -98,7 +84,7 @@ public record EventRule(
     }
 
     static boolean isCrash(Fault fault) {
-        return CRASHES.contains(fault.kind());
+        return Weights.CRASHES.contains(fault.kind());
     }
 
     /// A strike at the nth such event from a time on.

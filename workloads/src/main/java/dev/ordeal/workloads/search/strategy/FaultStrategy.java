@@ -33,12 +33,13 @@ public interface FaultStrategy {
         ALL.forEach(strategy ->
                 remaining.addAll(Collections.nCopies(strategy.weight(window), strategy)));
         List<Strike> strikes = new ArrayList<>();
-        while (!remaining.isEmpty() && (strikes.isEmpty() || rng.percent(30))) {
+        while (!remaining.isEmpty()
+                && (strikes.isEmpty() || rng.percent(Weights.ANOTHER_STRATEGY_PERCENT))) {
             FaultStrategy strategy = rng.oneOf(remaining);
             remaining.removeIf(strategy::equals);
             strikes.addAll(strategy.strikes(strikes.isEmpty() ? window : window.part()));
         }
-        if (strikes.isEmpty() || rng.percent(40)) {
+        if (strikes.isEmpty() || rng.percent(Weights.CHORES_PERCENT)) {
             strikes.addAll(chores(window));
         }
         return strikes;
@@ -49,7 +50,7 @@ public interface FaultStrategy {
         Rng rng = window.rng();
         List<Strike> strikes = new ArrayList<>();
         for (Fault chore : window.faults(Chore.class::isInstance)) {
-            for (long repeats = rng.percent(70) ? rng.logBetween(2, 20) : 0;
+            for (long repeats = rng.percent(Weights.EACH_CHORE_PERCENT) ? rng.logBetween(2, 20) : 0;
                     repeats > 0;
                     repeats--) {
                 strikes.add(new Strike(0, window.anyTime(), Window.MILLI, chore, rng.seed()));

@@ -13,7 +13,9 @@ record LinkByLink() implements FaultStrategy {
     @Override
     public int weight(Window window) {
         Timing timing = window.timing();
-        return timing.latencyNanos() > window.electionNanos() / 100 && !timing.cutsReset() ? 24 : 1;
+        return timing.latencyNanos() > window.electionNanos() / 100 && !timing.cutsReset()
+                ? Weights.SWIZZLES_ON_SLOW_LINKS
+                : Weights.SWIZZLES;
     }
 
     @Override
@@ -25,9 +27,13 @@ record LinkByLink() implements FaultStrategy {
         List<Strike> strikes = new ArrayList<>();
         long at = window.fromNanos() + rng.between(0, election / 2);
         while (!swizzles.isEmpty() && at + 3 * election < window.toNanos()) {
-            Fault fault = rng.oneOf(!ofLeader.isEmpty() && rng.percent(90) ? ofLeader : swizzles);
+            Fault fault =
+                    rng.oneOf(
+                            !ofLeader.isEmpty() && rng.percent(Weights.SWIZZLE_LEADER_PERCENT)
+                                    ? ofLeader
+                                    : swizzles);
             long duration =
-                    rng.percent(90)
+                    rng.percent(Weights.SWIZZLE_OUTLASTS_ELECTION_PERCENT)
                             ? rng.logBetween(5 * election / 2, 4 * election)
                             : window.anyDuration();
             strikes.add(window.strike(at, duration, fault));

@@ -20,7 +20,7 @@ record MixedFaults() implements FaultStrategy {
 
     @Override
     public int weight(Window window) {
-        return 3;
+        return Weights.MIXED_FAULTS;
     }
 
     @Override
@@ -38,7 +38,8 @@ record MixedFaults() implements FaultStrategy {
                         window.pace(),
                         new FaultPace(scale * drawn.lasting(), scale * drawn.apart(), inTurn));
         Duration length = Duration.ofNanos(Math.max(1_000 * Window.MILLI, window.lengthNanos()));
-        boolean varies = window.pace() == null && rng.percent(30);
+        boolean varies =
+                window.pace() == null && rng.percent(Weights.MIXED_VARIED_DURATIONS_PERCENT);
         List<Strike> strikes = new ArrayList<>();
         for (Strike strike :
                 RunPlan.strikes(

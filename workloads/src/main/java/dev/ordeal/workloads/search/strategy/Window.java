@@ -57,7 +57,9 @@ public record Window(
 
     /// From a millisecond to several elections. At least half of all are [#noticeable].
     long anyDuration() {
-        return rng.percent(50) ? noticeable() : rng.logBetween(MILLI, 4 * electionNanos);
+        return rng.percent(Weights.NOTICEABLE_DURATION_PERCENT)
+                ? noticeable()
+                : rng.logBetween(MILLI, 4 * electionNanos);
     }
 
     /// A duration after which other nodes may act.
