@@ -11,12 +11,15 @@ import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Tolerance;
+import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,17 +43,11 @@ final class GuidedPlansTest {
     }
 
     private static void learn(GuidedPlans search) {
-        Map<String, Long> seen =
-                new TreeMap<>(
-                        Map.of(
-                                "event fsync wal",
-                                5L,
-                                "start rename wal",
-                                Features.NO_TIME,
-                                "event send " + search.tries() + " <8",
-                                2_100_000_000L));
-        search.learn(
-                search.lesson(new Observation(ExitCode.VALID, "", "", 1, 1_000_000_000, seen)));
+        Map<Feature, Long> seen = new LinkedHashMap<>();
+        seen.put(Feature.Kind.EVENT.of("fsync wal"), 5L);
+        seen.put(Feature.Kind.EVENT.of("send " + search.tries() + " <8"), 2_100_000_000L);
+        seen.put(Feature.Kind.START_EVENT.of("rename wal"), Features.NO_TIME);
+        search.learn(search.delta(new Observation(ExitCode.VALID, "", "", 1, 1_000_000_000, seen)));
     }
 
     @Test
@@ -91,23 +88,35 @@ final class GuidedPlansTest {
 
     @Test
     void messagesWithRandomIdsLeaveRoomForOtherBehaviours() {
-        Map<String, Integer> known = new TreeMap<>();
-        IntStream.range(0, 5_000).forEach(id -> known.put("event send " + id, id));
-        Map<String, Long> seen =
-                Map.of("event send other", 1L, "start answer other", 1L, "event fsync wal", 1L);
+        Map<Feature, Integer> known = new HashMap<>();
+        IntStream.range(0, 5_000).forEach(id -> known.put(Feature.Kind.EVENT.of("send " + id), id));
+        Map<Feature, Long> seen =
+                Map.of(
+                        Feature.Kind.EVENT.of("send other"),
+                        1L,
+                        Feature.Kind.START_EVENT.of("answer other"),
+                        1L,
+                        Feature.Kind.EVENT.of("fsync wal"),
+                        1L);
 
         CoverageDelta lesson =
                 CoverageDelta.of(new Observation(ExitCode.VALID, "", "", 1, 1, seen), known);
 
-        assertThat(lesson.observation().behaviours()).containsOnlyKeys("event fsync wal");
+        assertThat(lesson.observation().behaviours())
+                .containsOnlyKeys(Feature.Kind.EVENT.of("fsync wal"));
     }
 
     @Test
     void aFindingWithAPowerFailureHidesNoneWithout() {
         Observation without =
                 new Observation(
-                        ExitCode.VIOLATED, "stale read", "", 1, 1, Map.of("fault kill", 1L));
-        Observation with = without.with(Map.of("fault power", 1L));
+                        ExitCode.VIOLATED,
+                        "stale read",
+                        "",
+                        1,
+                        1,
+                        Map.of(Feature.Kind.FAULT.of("kill"), 1L));
+        Observation with = without.with(Map.of(Feature.Kind.FAULT.of("power"), 1L));
         List<Observation> tries = List.of(without, with, with.as(ExitCode.VIOLATED, "lost write"));
 
         assertThat(tries)

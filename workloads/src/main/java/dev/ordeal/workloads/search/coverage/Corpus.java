@@ -14,16 +14,16 @@ import java.util.stream.IntStream;
 public final class Corpus {
     private static final int MOST_PLANS = 300;
 
-    /// @param atNanos the time of the load at which the plan shows the behaviour
-    public record Entry(int number, String behaviour, long atNanos, Candidate plan) {}
+    /// @param atNanos the time of the load at which the plan shows the feature
+    public record Entry(Feature feature, long atNanos, Candidate plan) {}
 
-    private final Map<Integer, Integer> triesByBehaviour = new HashMap<>();
+    private final Map<Feature, Integer> triesByFeature = new HashMap<>();
 
     /// For each plan, what was new in it.
     private final List<List<Entry>> plans = new ArrayList<>();
 
-    public void count(int behaviour) {
-        triesByBehaviour.merge(behaviour, 1, Integer::sum);
+    public void count(Feature feature) {
+        triesByFeature.merge(feature, 1, Integer::sum);
     }
 
     public void keep(List<Entry> news) {
@@ -37,11 +37,11 @@ public final class Corpus {
     }
 
     /// The rarest of so many that are drawn.
-    public Optional<Entry> rarest(int drawn, Predicate<String> wanted, Rng rng) {
+    public Optional<Entry> rarest(int drawn, Predicate<Feature> wanted, Rng rng) {
         List<Entry> entries =
                 plans.stream()
                         .flatMap(List::stream)
-                        .filter(entry -> wanted.test(entry.behaviour))
+                        .filter(entry -> wanted.test(entry.feature))
                         .toList();
         return IntStream.range(0, entries.isEmpty() ? 0 : drawn)
                 .mapToObj(round -> rng.oneOf(entries))
@@ -52,14 +52,14 @@ public final class Corpus {
     public Optional<String> rareEvent(Predicate<String> wanted, Rng rng) {
         return rarest(
                         3,
-                        name ->
-                                name.startsWith(Features.EVENT)
-                                        && Features.lastEvent(name).filter(wanted).isPresent(),
+                        feature ->
+                                feature.kind() == Feature.Kind.EVENT
+                                        && wanted.test(feature.subject()),
                         rng)
-                .flatMap(entry -> Features.lastEvent(entry.behaviour));
+                .map(entry -> entry.feature.subject());
     }
 
     private int tries(Entry entry) {
-        return triesByBehaviour.getOrDefault(entry.number, 0);
+        return triesByFeature.getOrDefault(entry.feature, 0);
     }
 }

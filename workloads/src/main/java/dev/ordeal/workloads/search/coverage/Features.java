@@ -11,27 +11,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Names what a try has shown, without nodes, numbers and times: so another try can show the same.
+/// Extracts the [coverage features][Feature] of a run.
 public final class Features {
-    // The beginnings of the names
-    public static final String EVENT = "event ";
-    public static final String IN_START = "start ";
-    static final String PAIR = "pair ";
-    static final String TWICE = "twice ";
-    public static final String FAULT = "fault ";
-    public static final String EXPECTED = "expected ";
-    public static final String REACHED = "reached ";
-
-    public static final String NEW_LEADER = "another node became leader";
 
     /// The time of what did not happen in the load.
     public static final long NO_TIME = -1;
 
-    private final Map<String, Long> firstNanos = new LinkedHashMap<>();
+    private final Map<Feature, Long> firstNanos = new LinkedHashMap<>();
     private final long loadNanos;
     private final long healNanos;
 
@@ -50,7 +39,7 @@ public final class Features {
     }
 
     /// Each with the time of the load at which it first showed.
-    public static Map<String, Long> of(Attempt attempt) {
+    public static Map<Feature, Long> of(Attempt attempt) {
         History history = attempt.history();
         Features seen = new Features(history);
         seen.addEvents(attempt.events());
@@ -59,47 +48,23 @@ public final class Features {
         seen.addPairs(attempt.events(), Event::isOfDisk);
         history.nemesis(NemesisEvent.FaultProbed.class)
                 .filter(NemesisEvent.FaultProbed::effective)
-                .forEach(probe -> seen.add(FAULT + faultName(probe.fault().fault()), NO_TIME));
+                .forEach(probe -> seen.add(Feature.ofFault(probe.fault().fault()), NO_TIME));
         if (history.nemesis(NemesisEvent.LeaderSeen.class)
                         .map(NemesisEvent.LeaderSeen::leader)
                         .filter(Objects::nonNull)
                         .distinct()
                         .count()
                 > 1) {
-            seen.add(REACHED + NEW_LEADER, NO_TIME);
+            seen.add(Feature.NEW_LEADER, NO_TIME);
         }
         attempt.expected()
                 .forEach((what, happened) -> {
-                    seen.add(EXPECTED + what, NO_TIME);
+                    seen.add(Feature.Kind.EXPECTED.of(what), NO_TIME);
                     if (happened) {
-                        seen.add(REACHED + what, seen.healNanos - 1);
+                        seen.add(Feature.Kind.REACHED.of(what), seen.healNanos - 1);
                     }
                 });
         return seen.firstNanos;
-    }
-
-    /// The kind of the event with which a behaviour shows; empty if it has none.
-    public static Optional<String> lastEvent(String name) {
-        if (name.startsWith(PAIR)) {
-            return Optional.of(name.substring(name.lastIndexOf(" > ") + 3));
-        }
-        return name.startsWith(EVENT)
-                ? Optional.of(name.substring(EVENT.length()))
-                : Optional.empty();
-    }
-
-    public static boolean isMessage(String name) {
-        return (name.startsWith(EVENT) || name.startsWith(IN_START))
-                && Event.isMessage(name.substring(name.indexOf(' ') + 1));
-    }
-
-    public static boolean isAssertion(String name) {
-        return name.startsWith(EXPECTED) || name.startsWith(REACHED);
-    }
-
-    /// The kind of a fault, or the whole name of a chore.
-    public static String faultName(String text) {
-        return text.startsWith("chore ") ? text : text.split(" ", 2)[0];
     }
 
     private void addEvents(List<Event> events) {
@@ -108,7 +73,10 @@ public final class Features {
         for (Event event : events) {
             boolean isInStart = event.nanos() < loadNanos;
             if ((isInStart ? inStart : later).add(event.kind())) {
-                add((isInStart ? IN_START : EVENT) + event.kind(), event.nanos());
+                add(
+                        (isInStart ? Feature.Kind.START_EVENT : Feature.Kind.EVENT)
+                                .of(event.kind()),
+                        event.nanos());
             }
         }
     }
@@ -121,7 +89,7 @@ public final class Features {
             String before =
                     group.test(event.kind()) ? lastByNode.put(event.machine(), event.kind()) : null;
             if (before != null && pairs.add(List.of(before, event.kind()))) {
-                add(PAIR + before + " > " + event.kind(), event.nanos());
+                add(new Feature(Feature.Kind.PAIR, event.kind(), before), event.nanos());
             }
         }
     }
@@ -136,9 +104,9 @@ public final class Features {
                         nodesByLine.computeIfAbsent(
                                 List.of(event.kind(), number), first -> new HashSet<>());
                 if (!nodes.add(event.machine())) {
-                    add(TWICE + "on one node " + event.kind(), event.nanos());
+                    add(Feature.Kind.REPEATED_ON_ONE_NODE.of(event.kind()), event.nanos());
                 } else if (nodes.size() > 1) {
-                    add(TWICE + "on two nodes " + event.kind(), event.nanos());
+                    add(Feature.Kind.REPEATED_ON_TWO_NODES.of(event.kind()), event.nanos());
                 }
             }
         }
@@ -156,8 +124,8 @@ public final class Features {
         return line.substring(start, end);
     }
 
-    private void add(String name, long nanos) {
+    private void add(Feature feature, long nanos) {
         firstNanos.putIfAbsent(
-                name, nanos >= loadNanos && nanos < healNanos ? nanos - loadNanos : NO_TIME);
+                feature, nanos >= loadNanos && nanos < healNanos ? nanos - loadNanos : NO_TIME);
     }
 }

@@ -1,6 +1,6 @@
 package dev.ordeal.workloads.search.guided;
 
-import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.search.coverage.Feature;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -17,23 +17,23 @@ record CoverageDelta(Observation observation, String known) {
     /// Messages that begin with random ids have new shapes without end, which would leave no room for other behaviours.
     private static final int MOST_MESSAGES = 1_000;
 
-    static CoverageDelta of(Observation observation, Map<String, Integer> numbers) {
+    static CoverageDelta of(Observation observation, Map<Feature, Integer> numbers) {
         boolean hasRoom = numbers.size() < MOST_BEHAVIOURS;
         boolean hasRoomForMessages =
                 hasRoom
-                        && numbers.keySet().stream().filter(Features::isMessage).count()
+                        && numbers.keySet().stream().filter(Feature::isMessage).count()
                                 < MOST_MESSAGES;
         BitSet known = new BitSet();
-        Map<String, Long> news = new LinkedHashMap<>();
+        Map<Feature, Long> news = new LinkedHashMap<>();
         observation
                 .behaviours()
-                .forEach((name, nanos) -> {
-                    Integer number = numbers.get(name);
+                .forEach((feature, nanos) -> {
+                    Integer number = numbers.get(feature);
                     if (number != null) {
                         known.set(number);
-                    } else if (Features.isAssertion(name)
-                            || (Features.isMessage(name) ? hasRoomForMessages : hasRoom)) {
-                        news.put(name, nanos);
+                    } else if (feature.isAssertion()
+                            || (feature.isMessage() ? hasRoomForMessages : hasRoom)) {
+                        news.put(feature, nanos);
                     }
                 });
         return new CoverageDelta(

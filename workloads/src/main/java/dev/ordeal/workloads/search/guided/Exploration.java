@@ -186,7 +186,7 @@ public final class Exploration {
     }
 
     private void write(Observation seen, @Nullable Discovery discovery) {
-        Journal.Line line = new Journal.Line(search.lesson(seen), discovery);
+        Journal.Line line = new Journal.Line(search.delta(seen), discovery);
         journal.append(line);
         learn(line);
         if (!line.lesson().observation().behaviours().isEmpty()) {

@@ -4,6 +4,7 @@ import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.coverage.Corpus;
+import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.ArrayList;
@@ -23,7 +24,8 @@ final class GuidedPlans {
 
     final Planner planner;
     private final RunRules rules;
-    private final Map<String, Integer> behaviourNumbers = new LinkedHashMap<>();
+    private final Map<Feature, Integer> featureNumbers = new LinkedHashMap<>();
+    private final List<Feature> features = new ArrayList<>();
 
     /// What the planner learns when this generation is over.
     private final List<Runnable> pending = new ArrayList<>();
@@ -48,8 +50,8 @@ final class GuidedPlans {
         return generationEnd;
     }
 
-    Set<String> behaviours() {
-        return Collections.unmodifiableSet(behaviourNumbers.keySet());
+    Set<Feature> behaviours() {
+        return Collections.unmodifiableSet(featureNumbers.keySet());
     }
 
     /// Whether the next try only asks if the system runs with another number of nodes, which nobody has claimed.
@@ -61,14 +63,14 @@ final class GuidedPlans {
         return planner.draw(index).scenario().withRules(rules);
     }
 
-    CoverageDelta lesson(Observation ofNextTry) {
-        return CoverageDelta.of(ofNextTry, behaviourNumbers);
+    CoverageDelta delta(Observation ofNextTry) {
+        return CoverageDelta.of(ofNextTry, featureNumbers);
     }
 
     /// Takes what the next try has shown.
-    void learn(CoverageDelta lesson) {
+    void learn(CoverageDelta delta) {
         int index = tries++;
-        Observation seen = lesson.observation();
+        Observation seen = delta.observation();
         // The tails of a violated plan would show its violation again, and a survey is long and
         // dull.
         Candidate plan =
@@ -79,13 +81,14 @@ final class GuidedPlans {
                         : planner.draw(index);
         List<Corpus.Entry> entries = new ArrayList<>();
         seen.behaviours()
-                .forEach((name, nanos) -> {
+                .forEach((feature, nanos) -> {
                     if (plan != null && nanos != Features.NO_TIME) {
-                        entries.add(new Corpus.Entry(behaviourNumbers.size(), name, nanos, plan));
+                        entries.add(new Corpus.Entry(feature, nanos, plan));
                     }
-                    behaviourNumbers.put(name, behaviourNumbers.size());
+                    featureNumbers.put(feature, features.size());
+                    features.add(feature);
                 });
-        pending.add(() -> teachPlanner(index, lesson, entries));
+        pending.add(() -> teachPlanner(index, delta, entries));
         if (tries == generationEnd) {
             pending.forEach(Runnable::run);
             pending.clear();
@@ -94,19 +97,19 @@ final class GuidedPlans {
         }
     }
 
-    private void teachPlanner(int index, CoverageDelta lesson, List<Corpus.Entry> entries) {
+    private void teachPlanner(int index, CoverageDelta delta, List<Corpus.Entry> entries) {
         if (index < planner.surveys()) {
-            planner.learnSurvey(index, lesson.observation());
+            planner.learnSurvey(index, delta.observation());
         }
         if (!entries.isEmpty()) {
             planner.corpus.keep(entries);
         }
-        lesson.knownNumbers().forEach(planner.corpus::count);
-        for (String name : lesson.observation().behaviours().keySet()) {
-            if (name.startsWith(Features.EVENT)) {
-                planner.events.add(name.substring(Features.EVENT.length()));
-            } else if (name.startsWith(Features.IN_START)) {
-                planner.events.addOfStart(name.substring(Features.IN_START.length()));
+        delta.knownNumbers().mapToObj(features::get).forEach(planner.corpus::count);
+        for (Feature feature : delta.observation().behaviours().keySet()) {
+            if (feature.kind() == Feature.Kind.EVENT) {
+                planner.events.add(feature.subject());
+            } else if (feature.kind() == Feature.Kind.START_EVENT) {
+                planner.events.addOfStart(feature.subject());
             }
         }
     }

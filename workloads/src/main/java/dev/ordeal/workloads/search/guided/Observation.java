@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.session.Attempt;
 import dev.ordeal.workloads.session.ExitCode;
@@ -32,7 +33,7 @@ record Observation(
         String sentence,
         long virtualNanos,
         long outageNanos,
-        Map<String, Long> behaviours)
+        Map<Feature, Long> behaviours)
         implements Serializable {
     /// The cause of a try whose faults let too few operations through. That is no doubt about the system.
     static final String TOO_HARSH = "too few operations succeeded";
@@ -67,12 +68,12 @@ record Observation(
         return new Observation(other, otherCause, sentence, virtualNanos, outageNanos, behaviours);
     }
 
-    Observation with(Map<String, Long> others) {
+    Observation with(Map<Feature, Long> others) {
         return new Observation(result, cause, sentence, virtualNanos, outageNanos, others);
     }
 
     boolean hasPowerFailure() {
-        return behaviours.containsKey(Features.FAULT + "power");
+        return behaviours.containsKey(Feature.ofFault("power"));
     }
 
     static String cause(Judgement judgement) {

@@ -13,6 +13,7 @@ import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.Tolerance;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.coverage.Corpus;
+import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.search.strategy.Bursts;
 import dev.ordeal.workloads.search.strategy.CrashPoints;
@@ -85,9 +86,9 @@ final class Planner {
             electionNanos = Math.max(SHORTEST_ELECTION_NANOS, seen.outageNanos());
         }
         seen.behaviours()
-                .forEach((name, nanos) -> {
-                    if (name.startsWith(Features.EVENT) && nanos != Features.NO_TIME) {
-                        String kind = name.substring(Features.EVENT.length());
+                .forEach((feature, nanos) -> {
+                    if (feature.kind() == Feature.Kind.EVENT && nanos != Features.NO_TIME) {
+                        String kind = feature.subject();
                         if (nanos < SURVEY_PAUSE_NANOS) {
                             events.addOfOperations(kind);
                         } else if (hadFailover
@@ -202,10 +203,10 @@ final class Planner {
         boolean hitsEvent = event.isPresent();
         Optional<Corpus.Entry> kept =
                 hitsEvent
-                        ? corpus.rarest(1, name -> Features.lastEvent(name).equals(event), rng)
+                        ? corpus.rarest(1, feature -> feature.lastEvent().equals(event), rng)
                         : corpus.rarest(
                                 (int) rng.logBetween(4, 40),
-                                name -> Features.lastEvent(name).filter(Event::isMessage).isEmpty(),
+                                feature -> feature.lastEvent().filter(Event::isMessage).isEmpty(),
                                 rng);
         return kept.map(entry -> {
             long cut =

@@ -3,7 +3,7 @@ package dev.ordeal.workloads.search.guided;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.Explorable;
-import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.strategy.EventCatalog;
 import java.util.List;
 import java.util.Set;
@@ -26,10 +26,10 @@ public record Reach(
         SortedMap<String, Boolean> expected,
         SortedMap<String, Boolean> milestones) {
     static Reach of(Space space, GuidedPlans search) {
-        Set<String> seen = search.behaviours();
+        Set<Feature> seen = search.behaviours();
         Set<String> kinds =
-                Stream.of(Features.EVENT, Features.IN_START)
-                        .flatMap(beginning -> named(seen, beginning))
+                Stream.of(Feature.Kind.EVENT, Feature.Kind.START_EVENT)
+                        .flatMap(kind -> subjects(seen, kind))
                         .collect(Collectors.toSet());
         SortedMap<String, Integer> events = new TreeMap<>();
         kinds.forEach(kind -> events.merge(EventCatalog.verb(kind), 1, Integer::sum));
@@ -38,12 +38,12 @@ public record Reach(
                 space.around() == null
                         ? space.faults(space.base().nodes())
                         : space.around().spec().faults()) {
-            String name = Features.faultName(fault.text());
-            faults.put(name, seen.contains(Features.FAULT + name));
+            Feature effect = Feature.ofFault(fault.text());
+            faults.put(effect.subject(), seen.contains(effect));
         }
         SortedMap<String, Boolean> expected = new TreeMap<>();
-        named(seen, Features.EXPECTED)
-                .forEach(what -> expected.put(what, seen.contains(Features.REACHED + what)));
+        subjects(seen, Feature.Kind.EXPECTED)
+                .forEach(what -> expected.put(what, seen.contains(Feature.Kind.REACHED.of(what))));
         SortedMap<String, Boolean> milestones = new TreeMap<>();
         Explorable.of(space.system())
                 .milestones()
@@ -51,8 +51,7 @@ public record Reach(
                         milestones.put(
                                 what, kinds.stream().anyMatch(kind -> kind.contains(words))));
         if (space.base().needs(Control.LEADER) && space.base().nodes() > 1) {
-            milestones.put(
-                    Features.NEW_LEADER, seen.contains(Features.REACHED + Features.NEW_LEADER));
+            milestones.put(Feature.NEW_LEADER.subject(), seen.contains(Feature.NEW_LEADER));
         }
         milestones.put("a node called fsync", events.containsKey("fsync"));
         return new Reach(
@@ -64,9 +63,7 @@ public record Reach(
                 milestones);
     }
 
-    private static Stream<String> named(Set<String> behaviours, String beginning) {
-        return behaviours.stream()
-                .filter(name -> name.startsWith(beginning))
-                .map(name -> name.substring(beginning.length()));
+    private static Stream<String> subjects(Set<Feature> features, Feature.Kind kind) {
+        return features.stream().filter(feature -> feature.kind() == kind).map(Feature::subject);
     }
 }
