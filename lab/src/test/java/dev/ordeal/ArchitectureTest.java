@@ -18,6 +18,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.ordeal.workloads.run.Runner;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -184,6 +185,7 @@ final class ArchitectureTest {
                                         "java.lang.annotation",
                                         "java.lang.invoke",
                                         "java.lang.runtime",
+                                        "java.math",
                                         "java.net",
                                         "java.nio..",
                                         "java.time",
@@ -192,6 +194,38 @@ final class ArchitectureTest {
                                         "java.util.stream",
                                         "org.jspecify.annotations")
                                 .and(not(assignableTo(Thread.class))))
+                .check(OURS);
+    }
+
+    @Test
+    void onlyAnExecutorStartsARun() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("dev.ordeal.workloads.execute")
+                .and()
+                .doNotBelongToAnyOf(Runner.class)
+                .should()
+                .callConstructorWhere(
+                        describe(
+                                "it creates a runner",
+                                call -> call.getTargetOwner().isEquivalentTo(Runner.class)))
+                .check(OURS);
+    }
+
+    @Test
+    void onlyTriageShrinks() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("dev.ordeal.workloads.triage")
+                .should()
+                .accessTargetWhere(
+                        describe(
+                                "it is a shrinker",
+                                access ->
+                                        access.getTarget()
+                                                .getFullName()
+                                                .matches(
+                                                        ".*(Shrinker\\.shrink|DeltaDebugging\\.minimize)\\(.*")))
                 .check(OURS);
     }
 
@@ -353,9 +387,9 @@ final class ArchitectureTest {
                 .doNotHaveFullyQualifiedName("dev.ordeal.junit.Repeatable")
                 // These carry out runs in a JVM of their own, whose output is read.
                 .and()
-                .doNotHaveFullyQualifiedName("dev.ordeal.workloads.session.InsideRun")
+                .doNotHaveFullyQualifiedName("dev.ordeal.workloads.execute.InsideRun")
                 .and()
-                .doNotHaveFullyQualifiedName("dev.ordeal.workloads.session.SimulatedJvmMain")
+                .doNotHaveFullyQualifiedName("dev.ordeal.workloads.execute.SimulatedJvmMain")
                 // This is a separate program, which a benchmark measures.
                 .and()
                 .doNotHaveFullyQualifiedName("dev.ordeal.workloads.cli.bench.PrintsALine")

@@ -11,6 +11,8 @@ import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunDefaults;
@@ -19,7 +21,6 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
-import dev.ordeal.workloads.session.Session;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
 import java.nio.file.Path;
@@ -135,9 +136,14 @@ public final class SystemOrdeal {
         try {
             Scenario scenario = scenario(name);
             judged =
-                    Session.begin(scenario.withRules(scenario.rules().allowing(allowed)), folder)
-                            .repeatedBy("-Dordeal.seed=" + seed)
-                            .run(this::possible, Session.Watcher.NONE);
+                    Executor.of(scenario)
+                            .record(
+                                    Session.begin(
+                                                    scenario.withRules(
+                                                            scenario.rules().allowing(allowed)),
+                                                    folder)
+                                            .repeatedBy("-Dordeal.seed=" + seed)
+                                            .adapting(this::possible));
         } finally {
             Instances.remove(name);
         }

@@ -3,28 +3,28 @@ package dev.ordeal.workloads.board;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.node.bug.Bug;
-import dev.ordeal.workloads.campaign.SimulatedRun;
-import dev.ordeal.workloads.campaign.Threads;
+import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.PlanSource;
+import dev.ordeal.workloads.search.Search;
+import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.sim.Coverage;
 import dev.ordeal.workloads.sim.Draw;
-import dev.ordeal.workloads.sim.Shrinker;
-import dev.ordeal.workloads.sim.Simulation;
-import dev.ordeal.workloads.sim.Violation;
 import dev.ordeal.workloads.swarm.UsualWork;
+import dev.ordeal.workloads.triage.Triage;
 import dev.ordeal.workloads.workload.Append;
 import dev.ordeal.workloads.workload.KeyValue;
 import dev.ordeal.workloads.workload.Register;
 import dev.ordeal.workloads.workload.Sus;
 import dev.ordeal.workloads.workload.Workload;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Searches for a bug in simulation, on all cores. The seeds are the same for every bug: no setting depends on the planted one.
@@ -69,37 +69,29 @@ public record SimulatedHunt(
         long began = System.nanoTime();
         @Nullable String id = bug == null ? null : bug.id();
         // The seed that found the bug earlier probably finds it again.
-        LongStream first =
-                before == null || before.seed() == null
-                        ? LongStream.empty()
-                        : LongStream.of(before.seed());
-        new Threads()
-                .run(
-                        Stream.concat(
-                                        first.boxed(),
-                                        LongStream.iterate(1, seed -> seed + 1).boxed())
-                                .map(seed ->
-                                        SimulatedRun.unit(
-                                                Draw.of(workload(seed), seed, null, id), ignored))
-                                .iterator(),
-                        seen::take);
+        Long earlierSeed = before == null ? null : before.seed();
+        PlanSource seeds =
+                index -> {
+                    long seed = index + 1;
+                    if (earlierSeed != null) {
+                        seed = index == 0 ? earlierSeed : index;
+                    }
+                    return Draw.of(workload(seed), seed, null, id).scenario().ignoring(ignored);
+                };
+        new Search(ClusterKind.SIM).run(seeds, seen::take);
         double seconds = (System.nanoTime() - began) / 1e9;
         String name = id == null ? Row.CORRECT : id;
-        return shrunk(name, seen.draw, seen.row(name, planted, seconds));
+        return shrunk(name, seen.plan, seen.row(name, planted, seconds));
     }
 
     /// Shrinks the run that found the bug, and adds the size of the shrunk run to the row.
-    private Row shrunk(String name, @Nullable Draw found, Row row) {
+    private Row shrunk(String name, @Nullable Scenario found, Row row) {
         if (found == null || shrinking.isZero()) {
             return row;
         }
-        return Shrinker.shrink(
-                        found.scenario().ignoring(ignored),
-                        Simulation::run,
-                        Violation::first,
-                        new Shrinker.Bounds(MAX_SHRINKING_RUNS, shrinking),
-                        Runtime.getRuntime().availableProcessors(),
-                        progress -> true)
+        return new Triage(Path.of(""), new Cancellation())
+                .shrinking(MAX_SHRINKING_RUNS, shrinking)
+                .shrinkIfPossible(found, null)
                 .map(shrunk -> {
                     plans.accept(name, shrunk.scenario());
                     return row.shrunkTo(shrunk.strikes(), shrunk.operations());
@@ -116,7 +108,7 @@ public record SimulatedHunt(
         private final boolean planted;
         private final Map<String, Work> work = new TreeMap<>();
         private long runs;
-        private @Nullable Draw draw;
+        private @Nullable Scenario plan;
         private List<Finding> violated = List.of();
         private @Nullable String restless;
 
@@ -133,14 +125,14 @@ public record SimulatedHunt(
         }
 
         /// Returns whether to continue.
-        boolean take(SimulatedRun run) {
+        boolean take(Try run) {
             runs++;
             if (run.outcome().verdict() instanceof Verdict.Violated) {
-                draw = run.draw();
+                plan = run.plan();
                 violated = run.outcome().judgement().violated();
                 return false;
             }
-            String workload = run.draw().spec().workload().name();
+            String workload = run.plan().spec().workload().name();
             Work same = work.computeIfAbsent(workload, it -> new Work());
             same.coverage.add(run.outcome().coverage());
             same.runs++;
@@ -159,8 +151,8 @@ public record SimulatedHunt(
         }
 
         /// Why the service was restless in one run; null if it was not.
-        private static @Nullable String outlier(SimulatedRun run) {
-            RunSpec spec = run.draw().spec();
+        private static @Nullable String outlier(Try run) {
+            RunSpec spec = run.plan().spec();
             return UsualWork.of(spec.workload().name())
                     .flatMap(usual -> usual.outlier(run.outcome().inSwarm().counts()))
                     .map(why -> "seed " + spec.seed() + ": " + why)
@@ -183,7 +175,7 @@ public record SimulatedHunt(
         }
 
         Row row(String id, boolean planted, double seconds) {
-            Draw last = draw;
+            Scenario last = plan;
             return last == null
                     ? Row.notViolated(id, planted, restless, runs, seconds)
                     : Row.found(

@@ -8,11 +8,15 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.workloads.campaign.Threads;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.RunException;
+import dev.ordeal.workloads.search.PlanSource;
+import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
-import dev.ordeal.workloads.session.Session;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -33,7 +37,7 @@ public record RealBugHunt(int hunts, Duration budget, Duration quiet, Path resul
     /// Tests one bug.
     ///
     /// @param firstSeed the seed of the first run on both sides; each later run of the red side uses the next seed
-    public Result run(RealBug bug, long firstSeed) {
+    public Result run(RealBug bug, long firstSeed) throws InterruptedException {
         String today = LocalDate.now(ZoneId.systemDefault()).toString();
         Side red = null;
         try {
@@ -51,27 +55,34 @@ public record RealBugHunt(int hunts, Duration budget, Duration quiet, Path resul
         }
     }
 
-    private Side red(RealBug bug, long firstSeed) {
+    private Side red(RealBug bug, long firstSeed) throws InterruptedException {
         List<Run> runs = new ArrayList<>();
         List<Double> shownAfter = new ArrayList<>();
+        PlanSource seeds = index -> bug.red().scenario(firstSeed + index);
         for (int hunt = 0; hunt < hunts; hunt++) {
-            long began = System.nanoTime();
-            double fruitless = 0;
-            Run run;
-            do {
-                run = run(bug, bug.red(), firstSeed + runs.size(), true);
-                runs.add(run);
-                if (run.violated()) {
-                    shownAfter.add(tenths(fruitless + run.shownAfter));
-                }
-                fruitless += run.load;
-            } while (!run.violated() && System.nanoTime() - began < budget.toNanos());
+            int first = runs.size();
+            new Search(seeds.plan(first).spec().cluster())
+                    .on(Threads.inTurn())
+                    .startingAt(first)
+                    .within(budget)
+                    .run(
+                            seeds,
+                            (plan, executor) -> run(bug, bug.red(), plan, true),
+                            run -> {
+                                runs.add(run);
+                                return !run.violated();
+                            });
+            if (runs.getLast().violated()) {
+                double fruitless =
+                        runs.subList(first, runs.size() - 1).stream().mapToDouble(Run::load).sum();
+                shownAfter.add(tenths(fruitless + runs.getLast().shownAfter));
+            }
         }
         return side(bug, bug.red(), firstSeed, hunts, shownAfter, runs);
     }
 
     private Side green(RealBug bug, Setting setting, long seed) {
-        Run run = run(bug, setting, seed, false);
+        Run run = run(bug, setting, setting.scenario(seed), false);
         List<Double> shownAfter = run.violated() ? List.of(tenths(run.shownAfter)) : List.of();
         return side(bug, setting, seed, 1, shownAfter, List.of(run));
     }
@@ -119,10 +130,10 @@ public record RealBugHunt(int hunts, Duration budget, Duration quiet, Path resul
     /// Makes one run. If the cluster does not start, for example because the machine is busy, it tries again a few times.
     ///
     /// @param untilSeen whether the load ends at the first violation
-    private Run run(RealBug bug, Setting setting, long seed, boolean untilSeen) {
+    private Run run(RealBug bug, Setting setting, Scenario scenario, boolean untilSeen) {
         for (int tries = 1; ; tries++) {
             try {
-                return once(bug, setting, seed, untilSeen);
+                return once(bug, setting, scenario, untilSeen);
             } catch (ClusterException e) {
                 if (tries == STARTS) {
                     throw e;
@@ -131,22 +142,21 @@ public record RealBugHunt(int hunts, Duration budget, Duration quiet, Path resul
         }
     }
 
-    private Run once(RealBug bug, Setting setting, long seed, boolean untilSeen) {
-        Scenario scenario = setting.scenario(seed);
+    private Run once(RealBug bug, Setting setting, Scenario scenario, boolean untilSeen) {
+        long seed = scenario.spec().seed();
         Session session =
                 Session.begin(scenario, results, scenario.spec().title())
-                        .repeatedBy(setting.repeat(bug.id(), seed));
-        JudgedRun judged =
-                session.run(
-                        (planned, cluster) ->
+                        .repeatedBy(setting.repeat(bug.id(), seed))
+                        .adapting((planned, cluster) ->
                                 LiveClusters.requireFaults(
-                                        setting.scenario(seed, cluster), cluster),
-                        (time, runner) -> {
+                                        setting.scenario(seed, cluster), cluster))
+                        .watchedBy((time, runner) -> {
                             if (untilSeen) {
                                 runner.stopAtViolationOf(scenario.spec().checks());
                             }
                             return () -> {};
                         });
+        JudgedRun judged = Executor.of(scenario).record(session);
         List<Finding> violated = judged.judgement().violated();
         History history = JudgedRun.record(session.directory()).history();
         if (violated.isEmpty()) {

@@ -1,11 +1,14 @@
 package dev.ordeal.workloads.swarm;
 
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.workloads.campaign.Campaign;
 import dev.ordeal.workloads.campaign.Shard;
-import dev.ordeal.workloads.campaign.Units;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.PlanSource;
+import dev.ordeal.workloads.search.Search;
+import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.sim.Draw;
-import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.swarm.SeedResults.NotValid;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
@@ -29,7 +32,7 @@ public record SeedRange(
         @Nullable String bug,
         List<String> ignored,
         boolean keepGoing)
-        implements Campaign.Unit<SeedResults> {
+        implements PlanSource, Search.Task<SeedResults> {
     /// The workloads by name. Looking one up searches all jars, which takes long for each seed.
     private static final Map<String, Workload> WORKLOADS = new ConcurrentHashMap<>();
 
@@ -60,25 +63,24 @@ public record SeedRange(
         return from(first + part.from(), first + part.to() - 1);
     }
 
-    /// Divides the seeds into units.
-    ///
-    /// @param each how long a unit should take
-    public Units<SeedRange> units(Duration each) {
-        return new Units<>(last - first + 1, each, (at, end) -> from(first + at, first + end - 1));
-    }
-
-    /// Simulates the seeds one after the other, in the calling thread.
     @Override
-    public SeedResults carryOut() {
-        long began = System.nanoTime();
-        SeedResults results = SeedResults.NONE;
-        for (long seed = first; seed <= last && results.goesOn(keepGoing); seed++) {
-            results = results.plus(result(seed, Simulation.run(draw(seed), ignored)));
-        }
-        return results.in(System.nanoTime() - began);
+    public Scenario plan(long index) {
+        return draw(first + index).scenario().ignoring(ignored);
     }
 
-    private SeedResults result(long seed, Simulation.Outcome outcome) {
+    @Override
+    public long size() {
+        return last - first + 1;
+    }
+
+    @Override
+    public SeedResults run(Scenario plan, Executor executor) {
+        long beganNanos = System.nanoTime();
+        return result(plan.spec().seed(), Try.of(plan, executor).outcome())
+                .in(System.nanoTime() - beganNanos);
+    }
+
+    private SeedResults result(long seed, Outcome outcome) {
         Verdict verdict = outcome.verdict();
         Map<String, Long> coverage = outcome.inSwarm().counts();
         Optional<NotValid> notValid =

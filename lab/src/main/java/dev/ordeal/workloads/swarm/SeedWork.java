@@ -1,9 +1,11 @@
 package dev.ordeal.workloads.swarm;
 
 import com.sun.management.ThreadMXBean;
+import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.sim.Draw;
-import dev.ordeal.workloads.sim.Simulation;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -31,12 +33,13 @@ public record SeedWork(int plan, Map<String, Long> events) {
 
     /// Carries out the run.
     ///
-    /// @throws IllegalStateException if the run fails, as [Simulation#run(Draw)]
+    /// @throws IllegalStateException if the run fails
     public static SeedWork of(Draw draw) {
         long before = THREADS.getCurrentThreadAllocatedBytes();
-        Map<String, Long> events = Simulation.run(draw).coverage().counts();
+        Scenario plan = draw.scenario();
+        Map<String, Long> events = Try.of(plan, Executor.of(plan)).outcome().coverage().counts();
         events.put(MEMORY, (THREADS.getCurrentThreadAllocatedBytes() - before) >> 10);
-        return new SeedWork(PlanJson.write(draw.scenario().planting(null)).hashCode(), events);
+        return new SeedWork(PlanJson.write(plan.planting(null)).hashCode(), events);
     }
 
     /// What differs beyond chance, one sentence for each event; empty for the same builds. A change that only gives the runs other random

@@ -6,7 +6,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.node.bug.Bug;
 import dev.ordeal.node.bug.Bugs;
 import dev.ordeal.workloads.sim.Draw;
-import dev.ordeal.workloads.sim.Simulation;
+import dev.ordeal.workloads.sim.Simulated;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,6 +77,6 @@ final class PlantedBugsTest {
     }
 
     private static Verdict verdict(long seed, @Nullable String bug) {
-        return Simulation.run(Draw.of(SimulatedHunt.workload(seed), seed, null, bug)).verdict();
+        return Simulated.run(Draw.of(SimulatedHunt.workload(seed), seed, null, bug)).verdict();
     }
 }

@@ -6,7 +6,7 @@ import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.node.bug.Bug;
 import dev.ordeal.node.bug.Bugs;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
-import dev.ordeal.workloads.sim.Simulation;
+import dev.ordeal.workloads.sim.Simulated;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -35,7 +35,7 @@ final class RecipeTest {
         Recipe recipe = Recipe.of(bug.id());
         assertThat(LongStream.rangeClosed(1, RUNS))
                 .anyMatch(seed ->
-                        Simulation.run(recipe.scenario(ClusterKind.SIM, bug, seed))
+                        Simulated.run(recipe.scenario(ClusterKind.SIM, bug, seed))
                                 .judgement()
                                 .violated()
                                 .stream()
@@ -47,7 +47,7 @@ final class RecipeTest {
         for (long seed = 1; seed <= Recipe.possible().size(); seed++) {
             Recipe recipe = Recipe.inTurn(seed);
             assertThat(
-                            Simulation.run(recipe.scenario(ClusterKind.SIM, null, seed))
+                            Simulated.run(recipe.scenario(ClusterKind.SIM, null, seed))
                                     .judgement()
                                     .violated())
                     .as("%s, seed %s", recipe, seed)

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.node.bug.Bugs;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.sim.Simulation;
+import dev.ordeal.workloads.sim.Simulated;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ final class ScoreboardTest {
         Scenario small = Objects.requireNonNull(plans.get("swapped-replies"));
         assertThat(row.strikes()).isEqualTo(small.plan().strikes().size()).isLessThanOrEqualTo(8);
         assertThat(row.operations()).isEqualTo(small.plan().arrivals().size());
-        assertThat(Simulation.run(small).verdict()).isInstanceOf(Verdict.Violated.class);
+        assertThat(Simulated.run(small).verdict()).isInstanceOf(Verdict.Violated.class);
     }
 
     @Test

@@ -43,7 +43,7 @@ final class QuietHoursTest {
         Duration quiet = seed % 500 == 0 ? LONGEST : QUIET.get(seed % QUIET.size());
         Scenario scenario = scenario(seed, quiet);
         return !scenario.spec().needs(Control.MEMBERSHIP)
-                || Simulation.run(scenario).verdict() instanceof Verdict.Valid;
+                || Simulated.run(scenario).verdict() instanceof Verdict.Valid;
     }
 
     private static Scenario scenario(long seed, Duration quiet) {

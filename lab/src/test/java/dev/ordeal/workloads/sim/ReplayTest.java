@@ -6,6 +6,8 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.workloads.board.OurService;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.execute.SimulatedExecutor;
 import dev.ordeal.workloads.plan.Disturbance;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
@@ -67,7 +69,7 @@ final class ReplayTest {
                     Draw.of(OurService.workloads().getFirst(), seed, Duration.ofSeconds(2), null)
                             .scenario()
                             .withStrikes(List.of());
-            List<Delivery> all = Simulation.deliveries(drawn);
+            List<Delivery> all = SimulatedExecutor.deliveries(drawn);
             lost += (int) all.stream().filter(it -> it.takesNanos().isEmpty()).count();
             Conditions calm = Simulation.calm(drawn.spec());
             List<Disturbance> others =
@@ -75,13 +77,13 @@ final class ReplayTest {
                             .filter(disturbance -> !disturbance.figure().equals("loss"))
                             .toList();
             Scenario planned = drawn.under(Disturbance.conditions(others, calm)).delivering(all);
-            assertThat(operations(Simulation.run(planned)))
-                    .isEqualTo(operations(Simulation.run(drawn)));
+            assertThat(operations(Simulated.run(planned)))
+                    .isEqualTo(operations(Simulated.run(drawn)));
         }
         assertThat(lost).isGreaterThan(100);
     }
 
-    private static List<Operation> operations(Simulation.Outcome outcome) {
+    private static List<Operation> operations(Outcome outcome) {
         return outcome.record().history().operations();
     }
 
@@ -96,8 +98,8 @@ final class ReplayTest {
                                     Duration.ofSeconds(4),
                                     "local-read")
                             .scenario();
-            Simulation.Outcome first = Simulation.run(drawn);
-            Simulation.Outcome again = Simulation.run(drawn.withStrikes(first.strikes()));
+            Outcome first = Simulated.run(drawn);
+            Outcome again = Simulated.run(drawn.withStrikes(first.strikes()));
             assertThat(again.strikes()).isEqualTo(first.strikes());
             assertThat(again.verdict().sentence()).isEqualTo(first.verdict().sentence());
         }

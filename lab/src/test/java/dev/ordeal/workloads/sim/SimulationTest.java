@@ -10,8 +10,13 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.nemesis.simulated.Conditions;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.session.Session;
+import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.FaultClass;
 import dev.ordeal.workloads.workload.Append;
 import dev.ordeal.workloads.workload.Register;
 import dev.ordeal.workloads.workload.Workload;
@@ -105,7 +110,7 @@ final class SimulationTest {
         Coverage coverage = new Coverage();
         for (long seed = 1; seed <= SEEDS; seed++) {
             for (Workload workload : List.of(new Register(), new Append())) {
-                Simulation.Outcome outcome = Simulation.run(draw(workload, seed, null));
+                Outcome outcome = Simulated.run(draw(workload, seed, null));
                 assertThat(outcome.verdict())
                         .as("seed %s of %s: %s", seed, workload.name(), outcome.verdict())
                         .isInstanceOf(Verdict.Valid.class);
@@ -144,7 +149,7 @@ final class SimulationTest {
             Path nodes = Files.createDirectory(own.resolve("nodes"));
             WrittenRun.write(
                     draw(workload, seed, null).scenario(), own.resolve("history.jsonl"), nodes);
-            RunRecord inMemory = Simulation.run(draw(workload, seed, null)).record();
+            RunRecord inMemory = Simulated.run(draw(workload, seed, null)).record();
             assertThat(inMemory.nodes()).isNotEmpty();
             for (NodeStreams node : inMemory.nodes()) {
                 assertThat(node)
@@ -173,7 +178,7 @@ final class SimulationTest {
                         calm.drift(),
                         calm.tickNanos(),
                         calm.tuning());
-        Judgement judgement = Simulation.run(scenario.under(deaf)).judgement();
+        Judgement judgement = Simulated.run(scenario.under(deaf)).judgement();
         assertThat(judgement.violated())
                 .singleElement()
                 .satisfies(it ->
@@ -188,7 +193,7 @@ final class SimulationTest {
     @ValueSource(longs = {164, 374, 489, 1093})
     void journalRecordsTermsAndRolesInOrder(long seed) {
         Draw draw = Draw.of(new Register(), seed, Duration.ofSeconds(4), null);
-        assertThat(Simulation.run(draw).verdict()).isInstanceOf(Verdict.Valid.class);
+        assertThat(Simulated.run(draw).verdict()).isInstanceOf(Verdict.Valid.class);
     }
 
     @Test
@@ -196,11 +201,12 @@ final class SimulationTest {
         Scenario violated =
                 LongStream.rangeClosed(1, SEEDS)
                         .mapToObj(seed -> draw(new Append(), seed, "vote-duplicate"))
-                        .filter(it -> Simulation.run(it).verdict() instanceof Verdict.Violated)
+                        .filter(it -> Simulated.run(it).verdict() instanceof Verdict.Violated)
                         .findFirst()
                         .orElseThrow()
                         .scenario();
-        List<String> story = Session.begin(violated, folder, "run").simulate().story();
+        List<String> story =
+                Executor.of(violated).record(Session.begin(violated, folder, "run")).story();
         assertThat(String.join("\n", story))
                 .containsPattern(
                         "n\\d: \\d\\.\\d+ s from (n\\d): PreVote of term (\\d+), granted\\R.*\\1: PreVote of term \\2, granted")
@@ -221,10 +227,10 @@ final class SimulationTest {
         "stale-answer, reads wait for a quorum"
     })
     void invariantsRevealWrongDecisionsInsideNodes(String bug, String rule) {
-        Violation violation = new Violation("invariants", rule);
+        BugId violation = new BugId(RunSpec.DEFAULT_SYSTEM, "invariants", rule, FaultClass.NONE);
         for (long seed = 1; seed <= SEEDS; seed++) {
             Draw draw = Draw.of(new Append(), seed, null, bug);
-            if (violation.isIn(Simulation.run(draw).judgement())) {
+            if (violation.isIn(Simulated.run(draw).judgement())) {
                 return;
             }
         }

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.sim;
 import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.sim.VirtualTime;
+import dev.ordeal.workloads.execute.SimulatedExecutor;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Runner;
 import java.nio.file.Path;
@@ -21,8 +22,8 @@ final class WrittenRun {
                             scenario.plan(),
                             cluster,
                             writer,
-                            Simulation.ORIGIN_NANOS);
-            Simulation.carryOut(scenario.spec(), runner, time, () -> {});
+                            SimulatedExecutor.ORIGIN_NANOS);
+            SimulatedExecutor.carryOut(scenario.spec(), runner, time, () -> {});
         }
     }
 }

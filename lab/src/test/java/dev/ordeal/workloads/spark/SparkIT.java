@@ -8,6 +8,7 @@ import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.cli.Main;
 import dev.ordeal.workloads.search.guided.ExploredStore;
+import dev.ordeal.workloads.sim.Simulated;
 import dev.ordeal.workloads.swarm.SeedRange;
 import dev.ordeal.workloads.swarm.SeedResults;
 import java.io.IOException;
@@ -64,7 +65,8 @@ final class SparkIT {
         assertThat(sim("--seeds 1..100000 --bug vote-index-only")).isEqualTo(1);
         SeedRange same =
                 new SeedRange("register", 1, 100_000, null, "vote-index-only", List.of(), false);
-        assertThat(written("sim-register-1-100000-1-of-1.json")).isEqualTo(counts(same.carryOut()));
+        assertThat(written("sim-register-1-100000-1-of-1.json"))
+                .isEqualTo(counts(Simulated.run(same)));
     }
 
     @Test
@@ -82,7 +84,8 @@ final class SparkIT {
         assertThat(busy.get().destroyForcibly()).isTrue();
         assertThat(code.get(15, TimeUnit.MINUTES)).isZero();
         SeedRange same = new SeedRange("register", 1, 4_000, null, null, List.of(), false);
-        assertThat(written("sim-register-1-4000-1-of-1.json")).isEqualTo(counts(same.carryOut()));
+        assertThat(written("sim-register-1-4000-1-of-1.json"))
+                .isEqualTo(counts(Simulated.run(same)));
     }
 
     /// Two clusters and Spark share the machine. Under the usual load, a busy one answers too little in time for a verdict.

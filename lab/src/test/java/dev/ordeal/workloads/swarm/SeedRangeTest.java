@@ -2,12 +2,18 @@ package dev.ordeal.workloads.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.workloads.campaign.Campaign;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.campaign.Units;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.search.Search;
+import dev.ordeal.workloads.sim.Simulated;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 final class SeedRangeTest {
@@ -19,13 +25,27 @@ final class SeedRangeTest {
 
     private static SeedResults onThreads(SeedRange range, Duration unit)
             throws InterruptedException {
-        Units<SeedRange> units = range.units(unit);
+        Campaign workers =
+                new Campaign() {
+                    @Override
+                    public Duration unit() {
+                        return unit;
+                    }
+
+                    @Override
+                    public <R> void run(
+                            Iterator<? extends Unit<R>> units, Predicate<? super R> results)
+                            throws InterruptedException {
+                        new Threads().run(units, results);
+                    }
+                };
         List<SeedResults> results = new ArrayList<>(List.of(SeedResults.NONE));
-        new Threads()
+        new Search(ClusterKind.SIM)
+                .on(workers)
                 .run(
-                        units,
+                        range,
+                        range,
                         next -> {
-                            units.took(next.seeds(), next.workedNanos());
                             results.set(0, results.getFirst().plus(next));
                             return next.goesOn(range.keepGoing());
                         });
@@ -36,13 +56,13 @@ final class SeedRangeTest {
     void unitsOfAnySizeGiveTheSameResults() throws InterruptedException {
         for (boolean keepGoing : List.of(true, false)) {
             SeedRange range = seeds(keepGoing);
-            SeedResults expected = range.carryOut().in(0);
+            SeedResults expected = Simulated.run(range).in(0);
             assertThat(expected.violated()).isPositive();
             assertThat(onThreads(range, Duration.ZERO).in(0)).isEqualTo(expected);
             assertThat(onThreads(range, Duration.ofMillis(1)).in(0)).isEqualTo(expected);
             SeedResults merged = SeedResults.NONE;
             for (int number = 1; number <= 4 && merged.goesOn(keepGoing); number++) {
-                merged = merged.plus(range.of(new Shard(number, 4)).carryOut());
+                merged = merged.plus(Simulated.run(range.of(new Shard(number, 4))));
             }
             assertThat(merged.in(0)).isEqualTo(expected);
         }
@@ -51,7 +71,11 @@ final class SeedRangeTest {
     @Test
     void unitsTakeAsLongAsAsked() {
         SeedRange all = new SeedRange("register", 1, 1_000, null, null, List.of(), true);
-        Units<SeedRange> units = all.units(Duration.ofSeconds(2));
+        Units<SeedRange> units =
+                new Units<>(
+                        all.size(),
+                        Duration.ofSeconds(2),
+                        (from, to) -> all.from(all.first() + from, all.first() + to - 1));
         SeedRange first = units.next();
         long seeds = first.last() - first.first() + 1;
         units.took(seeds, seeds * SECOND / 50);

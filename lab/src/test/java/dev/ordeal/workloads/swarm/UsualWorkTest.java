@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.workloads.board.OurService;
 import dev.ordeal.workloads.sim.Draw;
-import dev.ordeal.workloads.sim.Simulation;
+import dev.ordeal.workloads.sim.Simulated;
 import dev.ordeal.workloads.workload.Register;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ final class UsualWorkTest {
     @Test
     void nodesThatKeepEachOtherBusyDoNotStallTheSimulation() {
         Verdict verdict =
-                Simulation.run(Draw.of(new Register(), 46, null, "heartbeat-storm")).verdict();
+                Simulated.run(Draw.of(new Register(), 46, null, "heartbeat-storm")).verdict();
         assertThat(verdict.sentence()).startsWith("nodes come to rest: ");
     }
 
@@ -54,7 +54,7 @@ final class UsualWorkTest {
     @ValueSource(strings = {"register", "append", "sus"})
     void theCorrectServiceIsNeverRestless(String workload) {
         SeedRange range = new SeedRange(workload, 100_001, 105_000, null, null, List.of(), true);
-        SeedResults results = range.carryOut();
+        SeedResults results = Simulated.run(range);
         assertThat(results.notValid()).isEmpty();
         assertThat(range.excess(results)).isEmpty();
     }

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.sim;
 import dev.ordeal.nemesis.cluster.Cancellable;
 import dev.ordeal.nemesis.cluster.Drive;
 import java.util.PriorityQueue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public final class VirtualTime implements Drive {
     private int cancelled;
     private long given;
     private long now;
+    private volatile boolean isAborted;
 
     public VirtualTime() {
         start.next = end;
@@ -76,12 +78,20 @@ public final class VirtualTime implements Drive {
             if (next == null) {
                 throw new IllegalStateException("nothing is left to happen, and it is not done");
             }
+            if (isAborted) {
+                throw new CancellationException();
+            }
             if (given > most) {
                 throw new EndlessWorkException(given);
             }
             next.run();
         }
         return Drive.result(future);
+    }
+
+    /// Makes [#runUntil] throw a [CancellationException] before its next task. Any thread may call it.
+    public void abort() {
+        isAborted = true;
     }
 
     /// Removes the next task, and sets the time to its time.

@@ -59,8 +59,15 @@ public record Night(
         /// The coverage has the number of faults that took effect under this word and their kind.
         public static final String EFFECTIVE = "effective ";
 
+        /// Under this name, the coverage has the number of searches and tests that may hide a violation.
+        public static final String DOUBTS = "inconclusive results";
+
         public Campaign {
             coverage = Collections.unmodifiableMap(new LinkedHashMap<>(coverage));
+        }
+
+        public boolean hasDoubts() {
+            return coverage.containsKey(DOUBTS);
         }
 
         /// The kinds of faults that were asked for, and took effect in none of the runs.

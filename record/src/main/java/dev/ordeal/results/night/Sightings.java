@@ -89,9 +89,9 @@ public record Sightings(
         return new Sightings(signature, campaign, sentence, count, run, seeds, violations);
     }
 
-    /// These runs and later ones. The smallest run stays, unless there was none.
+    /// These runs and later ones. Those have a plan only if it has replaced the stored one.
     public Sightings and(Sightings later) {
-        Sightings shown = smallest.plan() == null ? later : this;
+        Sightings shown = smallest.plan() == null || later.smallest.plan() != null ? later : this;
         return new Sightings(
                 signature,
                 later.campaign,

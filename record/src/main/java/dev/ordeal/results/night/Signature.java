@@ -7,16 +7,14 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.results.page.HtmlPage;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 
-/// Identifies a fault of the tested system by how it shows. Runs with the same signature probably have the same cause.
+/// The stored form of the identity of a bug.
 ///
 /// @param system the tested system; empty for our own service, and in files of older versions
 /// @param kind the violation in the usual terms, such as `stale read`; empty if it has no name
 /// @param rule the broken rule, such as `election safety`; empty if the check names none
-/// @param shape what happens to the nodes in the smallest run that shows it, without names of nodes, keys and values; empty if
-/// nothing does
+/// @param shape [the class of fault][#needs] that the smallest run needs; in earlier releases, what happened to the nodes in that run
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Signature(
         @JsonSetter(nulls = Nulls.AS_EMPTY) String system,
@@ -24,13 +22,9 @@ public record Signature(
         String kind,
         String rule,
         List<String> shape) {
-    private static final int ID_LENGTH = 10;
+    public static final String NEEDS = "needs ";
 
-    /// What older versions called some violations: nights that they stored know them by these names.
-    private static final Map<String, Set<String>> FORMER_KINDS =
-            Map.of(
-                    "lost write", Set.of("stale read", "lost update"),
-                    "a value came back", Set.of("stale read", "lost update", "lost write"));
+    private static final int ID_LENGTH = 10;
 
     public Signature {
         shape = List.copyOf(shape);
@@ -44,31 +38,12 @@ public record Signature(
         return HexFormat.of().formatHex(HtmlPage.sha256(all)).substring(0, ID_LENGTH);
     }
 
-    /// Whether both are probably the same fault: the same violation, and one needs nothing that the other does not need. Runs
-    /// with the same fault do not all shrink to the same size.
-    public boolean isLike(Signature other) {
-        return system.equals(other.system)
-                && check.equals(other.check)
-                && isSameViolation(other)
-                && (shape.containsAll(other.shape) || other.shape.containsAll(shape));
+    /// The class of fault in words, such as `needs a crash`; empty in the signatures of earlier releases.
+    public Optional<String> needs() {
+        return shape.stream().filter(words -> words.startsWith(NEEDS)).findFirst();
     }
 
-    private boolean wasCalled(String former) {
-        return FORMER_KINDS.getOrDefault(kind, Set.of()).contains(former);
-    }
-
-    /// Some versions stored only the kind of a violation, others only its rule: one name is enough.
-    private boolean isSameViolation(Signature other) {
-        if (kind.equals(other.kind) || wasCalled(other.kind) || other.wasCalled(kind)) {
-            return rule.equals(other.rule)
-                    || (!kind.isEmpty() && (rule.isEmpty() || other.rule.isEmpty()));
-        }
-        return !rule.isEmpty()
-                && rule.equals(other.rule)
-                && (kind.isEmpty() || other.kind.isEmpty());
-    }
-
-    /// The signature of all violations that this check finds in the system. On real nodes one fault has many symptoms.
+    /// The one signature that earlier releases gave to all violations of this check on real nodes.
     public Signature ofCheck() {
         return new Signature(system, check, "", "", List.of());
     }
@@ -80,7 +55,9 @@ public record Signature(
 
     /// The violation and the system: `etcd: linearizable: stale read`.
     public String title() {
-        return system.isEmpty() ? violation() : system + ": " + violation();
+        return (system.isEmpty() ? "" : system + ": ")
+                + violation()
+                + needs().map(", "::concat).orElse("");
     }
 
     /// A violation in a few words.

@@ -15,21 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class NightFilesTest {
     @TempDir Path results;
 
-    /// An older night called a lost write a stale read.
-    @Test
-    void aNewNameIsNoNewViolation() {
-        Signature known = new Signature("etcd", "linearizable", "stale read", "", List.of());
-        for (String name : List.of("lost write", "a value came back")) {
-            Signature tonight = new Signature("etcd", "linearizable", name, "", List.of());
-            assertThat(tonight.isLike(known)).isTrue();
-            assertThat(known.isLike(tonight)).isTrue();
-        }
-        assertThat(
-                        new Signature("etcd", "linearizable", "phantom read", "", List.of())
-                                .isLike(known))
-                .isFalse();
-    }
-
     @Test
     void signaturesAreReadAsTheyWereWritten() {
         Signature signature =
@@ -72,8 +57,7 @@ final class NightFilesTest {
         Signature read = Signatures.read(results).all().getFirst().signature();
         assertThat(read).isEqualTo(new Signature("", "linearizable", "stale read", "", List.of()));
         assertThat(read.id()).isEqualTo("dfa3abd2e7");
-        assertThat(read.isLike(new Signature("etcd", "linearizable", "stale read", "", List.of())))
-                .isFalse();
+        assertThat(read.needs()).isEmpty();
     }
 
     @Test

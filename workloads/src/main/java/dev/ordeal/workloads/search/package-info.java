@@ -1,4 +1,4 @@
-/// The search for violations. The packages below draw the plans of `ordeal explore`.
+/// The one loop that runs many plans: a [Search] takes them from a [PlanSource]. The packages below are the source of `ordeal explore`.
 @NullMarked
 package dev.ordeal.workloads.search;
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The checks of a run that are programs of the user: `checks.json` in its folder. Whoever gets a record of somebody else must be able
 /// to judge it without running what it names, so each has a [mark][UserMark] that only this user's runs have.
-record CheckPrograms(List<Stored> programs) {
+public record CheckPrograms(List<Stored> programs) {
     private static final String FILE = "checks.json";
 
     /// @param mark of the name, the command and the folder
@@ -52,7 +52,7 @@ record CheckPrograms(List<Stored> programs) {
         }
     }
 
-    static void write(RunDirectory directory, List<CheckProgram> programs) {
+    public static void write(RunDirectory directory, List<CheckProgram> programs) {
         if (!programs.isEmpty()) {
             List<Stored> stored = programs.stream().map(Stored::of).toList();
             StoredJson.write(directory.path().resolve(FILE), new CheckPrograms(stored));

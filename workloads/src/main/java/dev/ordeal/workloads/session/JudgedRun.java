@@ -63,7 +63,7 @@ public record JudgedRun(
     }
 
     /// Writes the reports again, with the notes that the record has now.
-    JudgedRun reportedAgain(RunDirectory directory) {
+    public JudgedRun reportedAgain(RunDirectory directory) {
         return reported(directory, record(directory), judgement, null);
     }
 

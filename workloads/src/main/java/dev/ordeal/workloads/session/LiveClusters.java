@@ -54,16 +54,16 @@ public final class LiveClusters {
         };
     }
 
-    static List<String> options(Scenario scenario) {
+    public static List<String> options(Scenario scenario) {
         return options(scenario.spec().cluster(), spec(scenario, Path.of("")));
     }
 
     /// The options of the JVM in which such a cluster runs in virtual time.
-    static List<String> options(ClusterKind kind, ClusterSpec spec) {
+    public static List<String> options(ClusterKind kind, ClusterSpec spec) {
         return kind == ClusterKind.JVM ? JvmCluster.options(spec) : LinuxCluster.options(spec);
     }
 
-    static ClusterSpec spec(Scenario scenario, Path directory) {
+    public static ClusterSpec spec(Scenario scenario, Path directory) {
         RunSpec spec = scenario.spec();
         ClusterSpec wanted =
                 new ClusterSpec(spec.nodes(), directory, system(scenario), spec.seed())

@@ -17,7 +17,10 @@ public record ProcessorTime(double seconds, double programSeconds) {
     private static final int UTIME = 11;
 
     public static ProcessorTime used() {
-        ProcessHandle self = ProcessHandle.current();
+        return usedBy(ProcessHandle.current());
+    }
+
+    public static ProcessorTime usedBy(ProcessHandle self) {
         return new ProcessorTime(
                 Stream.concat(Stream.of(self), self.descendants())
                         .mapToDouble(process -> seconds(process, 0))

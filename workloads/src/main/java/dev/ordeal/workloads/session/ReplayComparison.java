@@ -32,7 +32,7 @@ public record ReplayComparison(RunDirectory recorded, RunDirectory replayed) {
     /// Empty if the histories are equal.
     ///
     /// @param isBeginning whether the replay was stopped, so that only what it has counts
-    Optional<String> difference(boolean isBeginning) {
+    public Optional<String> difference(boolean isBeginning) {
         try (BufferedReader earlier = Files.newBufferedReader(recorded.history(), ISO_8859_1);
                 BufferedReader later = Files.newBufferedReader(replayed.history(), ISO_8859_1)) {
             Map<String, Integer> openByProcess = new HashMap<>();

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// @param versions of Ordeal, the machine, images and plugins
 /// @param files [Fingerprints] of what programs have started or read; those beside the description have relative paths
 /// @param variables fingerprints of their values, which can be compared only if `user` is the same
-record RunInputs(
+public record RunInputs(
         Map<String, String> versions,
         Map<String, String> files,
         Map<String, String> variables,
@@ -39,14 +39,14 @@ record RunInputs(
 
     private static final String BUILD = build();
 
-    RunInputs {
+    public RunInputs {
         versions = new TreeMap<>(versions);
         files = new TreeMap<>(files);
         variables = new TreeMap<>(variables);
     }
 
     /// To be called after the run.
-    static void write(RunDirectory directory, Scenario scenario) {
+    public static void write(RunDirectory directory, Scenario scenario) {
         RunSpec spec = scenario.spec();
         List<String> allowed = scenario.rules().allowedFailures();
         Map<String, String> versions =
@@ -104,7 +104,8 @@ record RunInputs(
         return new RunInputs(versions, files, variables, Fingerprints.ofSecret("", ""));
     }
 
-    private static List<String> takeUsedFiles(RunDirectory directory) {
+    /// The files that the programs of a run have started or read. The list is removed from the record.
+    public static List<String> takeUsedFiles(RunDirectory directory) {
         Path list = directory.nodes().resolve(LinuxCluster.USED_FILES);
         try {
             List<String> paths =
@@ -131,7 +132,7 @@ record RunInputs(
     private static String build() {
         List<Path> jars =
                 Stream.of(
-                                "workloads/session/Session",
+                                "workloads/execute/Session",
                                 "nemesis/NodeId",
                                 "virtual/Simulation",
                                 "systems/DescribedSystem")

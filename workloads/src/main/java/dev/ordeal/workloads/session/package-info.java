@@ -1,5 +1,4 @@
-/// One run from start to report, without a command line: run, record, judge, report. Start reading at
-/// [dev.ordeal.workloads.session.Session].
+/// What surrounds a run on any cluster: its inputs, the checks that users bring, and the judging of its record. Start reading at [JudgedRun].
 @NullMarked
 package dev.ordeal.workloads.session;
 

@@ -130,7 +130,7 @@ public final class Coverage {
                 .toList();
     }
 
-    void count(String what, long times) {
+    public void count(String what, long times) {
         counts.merge(what, times, Long::sum);
     }
 

@@ -1,5 +1,4 @@
-/// Simulated runs: the run that belongs to a seed, swarms of many seeds, and the shrinker. Start reading at
-/// [dev.ordeal.workloads.sim.Simulation].
+/// The simulated run that belongs to a seed. Start reading at [Draw].
 @NullMarked
 package dev.ordeal.workloads.sim;
 

@@ -2,18 +2,24 @@ package dev.ordeal.workloads.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.Disk;
 import dev.ordeal.nemesis.fault.DiskFailure;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.sim.Shrinker.Bounds;
+import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.Shrunk;
+import dev.ordeal.workloads.triage.Triage;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Register;
 import dev.ordeal.workloads.workload.Workload;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -31,11 +37,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests the simulator, the swarm and the shrinker with another system than our own.
 @Tag("landing")
 final class PrimaryBackupTest {
-    private static final Bounds BOUNDS = new Bounds(5_000, Duration.ofMinutes(2));
 
-    private static Optional<Shrunk> shrink(Scenario scenario, Bounds bounds) {
-        return Shrinker.shrink(
-                scenario, Simulation::run, Violation::first, bounds, 1, progress -> true);
+    private static Judgement judged(Scenario plan) {
+        return Executor.of(plan).run(plan).judgement();
     }
 
     private static final int SEEDS = 200;
@@ -69,13 +73,17 @@ final class PrimaryBackupTest {
                         .filter(it -> violation(it).isPresent())
                         .findFirst()
                         .orElseThrow();
-        assertThat(violation(found)).hasValue(new Violation("linearizable register", ""));
-        Shrunk shrunk = shrink(found, BOUNDS).orElseThrow();
+        assertThat(violation(found)).map(BugId::check).hasValue("linearizable register");
+        Shrunk shrunk =
+                new Triage(Path.of("unused"), new Cancellation())
+                        .shrinking(5_000, Duration.ofMinutes(2))
+                        .shrink(found, null)
+                        .orElseThrow();
         assertThat(shrunk.operations()).isLessThan(found.plan().arrivals().size() / 10);
         assertThat(shrunk.strikes()).isLessThanOrEqualTo(2);
         Scenario read = PlanJson.read(PlanJson.write(shrunk.scenario()));
         assertThat(read).isEqualTo(shrunk.scenario());
-        assertThat(shrunk.violation().isIn(Simulation.run(read).judgement())).isTrue();
+        assertThat(shrunk.violation().bug().isIn(judged(read))).isTrue();
     }
 
     @Test
@@ -122,7 +130,7 @@ final class PrimaryBackupTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void everyKeyIsOpenedBeforeTheLoad(long seed) {
         Draw draw = Draw.of(new PrimaryBackup(), new Opened(), seed, null, null);
-        History history = Simulation.run(draw).record().history();
+        History history = Executor.of(draw.scenario()).run(draw.scenario()).history();
         Set<Integer> opened = new HashSet<>();
         for (int i = 0; opened.size() < draw.spec().keys(); i++) {
             assertThat(history.argument(i)).isEqualTo("opened");
@@ -132,7 +140,7 @@ final class PrimaryBackupTest {
         }
     }
 
-    private static Optional<Violation> violation(Scenario scenario) {
-        return Violation.first(Simulation.run(scenario).judgement());
+    private static Optional<BugId> violation(Scenario scenario) {
+        return BugId.first(scenario, judged(scenario));
     }
 }

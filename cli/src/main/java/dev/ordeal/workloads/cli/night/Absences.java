@@ -17,10 +17,10 @@ record Absences(List<Night> earlier, Night tonight) {
     /// Whether the night tested for the violation at all. On real nodes, only a campaign that was valid throughout did.
     boolean tested(Sightings missed) {
         Night.Campaign it = campaign(tonight, missed).orElse(null);
-        if (it == null || it.runs() == it.failed()) {
+        if (it == null || it.runs() == it.failed() || it.hasDoubts()) {
             return false;
         }
-        return !onNodes(it) || it.valid() == it.runs();
+        return !it.kind().equals(Campaign.Kind.RUN.key()) || it.valid() == it.runs();
     }
 
     /// Whether the violation has been absent for longer than chance explains, and somebody has touched the system since.

@@ -8,7 +8,6 @@ import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.CommandSource;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
-import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.run.RunException;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.sim.Draw;
@@ -119,7 +118,7 @@ record Campaign(
             List<Path> plans = Plans.in(Path.of(subject));
             String problem = "the directory %s has no plan, which is a file that ends in .json";
             WrongArgument.when(plans.isEmpty(), problem, subject);
-            plans.forEach(plan -> Plans.read(plan).on(ClusterKind.SIM));
+            plans.forEach(Plans::read);
         }
     }
 

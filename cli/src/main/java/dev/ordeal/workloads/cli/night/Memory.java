@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.cli.night;
 
-import static java.util.Comparator.comparingLong;
 import static java.util.Comparator.reverseOrder;
 
 import dev.ordeal.results.night.Night.Seen;
@@ -12,13 +11,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /// The memory after a night, and what is new in it. Pure: the same night gives the same result again.
 record Memory(Signatures signatures, List<Seen> seen, List<String> notes) {
-    private static final int MUCH_MORE = 3;
 
     /// @param found the violations of the night; a signature of the memory has the id that it has there
     static Memory after(Signatures before, List<Sightings> found, Absences absences, Suite suite) {
@@ -27,7 +24,7 @@ record Memory(Signatures signatures, List<Seen> seen, List<String> notes) {
         before.all().forEach(it -> all.put(it.signature().id(), it));
         List<Seen> seen = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        for (Sightings now : joined(before, found, suite, notes)) {
+        for (Sightings now : found) {
             String id = now.signature().id();
             Optional<Sightings> earlier = before.find(id);
             all.put(id, earlier.map(it -> it.and(now)).orElse(now));
@@ -54,47 +51,6 @@ record Memory(Signatures signatures, List<Seen> seen, List<String> notes) {
         seen.sort(Comparator.comparing(Seen::state).thenComparing(Seen::runs, reverseOrder()));
         Signatures signatures = new Signatures(night, List.copyOf(all.values()));
         return new Memory(signatures, List.copyOf(seen), notes);
-    }
-
-    /// A fault often breaks several rules in a run, and some of its runs show others than most. So a rare violation counts as a frequent one if
-    /// some run showed both, unless the memory or the suite already lists it.
-    private static List<Sightings> joined(
-            Signatures before, List<Sightings> found, Suite suite, List<String> notes) {
-        List<Sightings> left = new ArrayList<>(found);
-        left.sort(comparingLong(it -> it.count().runs()));
-        for (int i = 0; i < left.size(); ) {
-            Sightings rare = left.get(i);
-            String id = rare.signature().id();
-            boolean isListed = before.find(id).isPresent() || suite.known().containsKey(id);
-            Optional<Sightings> frequent =
-                    left.stream()
-                            .filter(it -> it.count().runs() >= MUCH_MORE * rare.count().runs())
-                            .filter(it -> it.campaign().equals(rare.campaign()))
-                            .filter(it -> !isListed && areSeenTogether(it, rare))
-                            .max(comparingLong(it -> it.count().runs()));
-            if (frequent.isEmpty()) {
-                i++;
-                continue;
-            }
-            left.set(left.indexOf(frequent.get()), frequent.get().and(rare));
-            left.remove(i);
-            String title = rare.signature().title();
-            String other = frequent.get().signature().id();
-            notes.add(
-                    String.format(
-                            Locale.ROOT,
-                            "%s: \"%s\" (runs: %,d) counts as %s, because a run showed both",
-                            rare.campaign(),
-                            title,
-                            rare.count().runs(),
-                            other));
-        }
-        return left;
-    }
-
-    private static boolean areSeenTogether(Sightings one, Sightings other) {
-        return one.violations().contains(other.signature().violation())
-                || other.violations().contains(one.signature().violation());
     }
 
     private static Seen seen(Sightings it, State state, long runs, Suite suite) {

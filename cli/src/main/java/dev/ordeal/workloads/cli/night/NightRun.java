@@ -16,20 +16,18 @@ final class NightRun {
     private final long firstSeed;
     private final Violations violations;
     private final Ledger ledger;
-    private final SimulatedRuns simulated;
-    private final RecordedRuns recorded;
-    private final ExploredRuns explored;
+    private final Path results;
+    private final NightTriage triage;
     private final BoardSearch boards;
 
     NightRun(Suite suite, Path results, PrintWriter out, Progress begun, long firstSeed) {
         this.suite = suite;
         this.out = out;
         this.firstSeed = firstSeed;
-        this.violations = new Violations(begun, out);
+        this.violations = new Violations(begun, suite.known().keySet(), results, out);
         this.ledger = new Ledger(begun, violations, results);
-        this.simulated = new SimulatedRuns(violations, results);
-        this.recorded = new RecordedRuns(violations, results, out);
-        this.explored = new ExploredRuns(violations, results, out);
+        this.results = results;
+        this.triage = new NightTriage(violations, results, out);
         this.boards = new BoardSearch(violations, results, out);
     }
 
@@ -48,10 +46,10 @@ final class NightRun {
         Turn.SeedOrder seeds = new Turn.SeedOrder(violations.failedSeeds(campaign), firstSeed);
         Turn turn = new Turn(campaign, ledger, seeds, budgetSeconds(campaign));
         switch (campaign.kind()) {
-            case SIM -> simulated.search(turn);
-            case PLANS -> simulated.replay(turn);
-            case RUN -> recorded.search(turn);
-            case EXPLORE -> explored.search(turn);
+            case SIM -> new SimulatedRuns(violations, triage).search(turn);
+            case PLANS -> new StoredPlans(triage).search(turn);
+            case RUN -> new RecordedRuns(turn, triage, results, out).search();
+            case EXPLORE -> new ExploredRuns(violations, triage, results, out).search(turn);
             case SCOREBOARD, BOARD -> boards.search(turn);
         }
         return turn.counts();

@@ -120,6 +120,8 @@ record Nights(Path results) {
             Night night, List<Seen> seen, Suite suite, Set<String> warnings) {
         List<ExitCode> codes = new ArrayList<>(List.of(ExitCode.VALID));
         for (Campaign it : night.campaigns()) {
+            // Some tries of a search are always too harsh to prove anything.
+            boolean weighsItsTries = it.kind().equals(Kind.EXPLORE.key());
             long allowed = suite.undecidedPercent() * it.runs();
             if (it.runs() == it.failed()) {
                 codes.add(it.failed() > 0 ? ExitCode.FAILED : ExitCode.UNDECIDED);
@@ -130,7 +132,9 @@ record Nights(Path results) {
                         String.format(
                                 Locale.ROOT, "%,d of %,d runs failed", it.failed(), it.runs());
                 warnings.add(it.name() + ": " + failed + ", because their environment is broken");
-            } else if (100 * it.undecided() > allowed) {
+            } else if (it.hasDoubts() && suite.undecidedPercent() < 100) {
+                codes.add(ExitCode.UNDECIDED);
+            } else if (100 * it.undecided() > allowed && !weighsItsTries) {
                 codes.add(ExitCode.UNDECIDED);
                 String runs =
                         String.format(Locale.ROOT, "%,d of %,d runs", it.undecided(), it.runs());

@@ -1,7 +1,10 @@
 package dev.ordeal.workloads.cli.night;
 
 import dev.ordeal.results.night.Night;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.session.ExitCode;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +78,20 @@ final class Turn {
         ledger.warn(campaign.name() + ": " + String.format(Locale.ROOT, format, values));
     }
 
+    /// Makes the night undecided, however many other runs are valid.
+    void doubt(String why) {
+        count(Night.Campaign.DOUBTS, 1);
+        warn("%s", why);
+    }
+
+    /// A search with the runs and the time that are left.
+    Search search(ClusterKind cluster) {
+        return new Search(cluster)
+                .startingAt(finishedRuns())
+                .atMost(campaign.maxRuns())
+                .within(Duration.ofMillis((long) (secondsLeft() * 1e3)));
+    }
+
     private double seconds() {
         return earlierSeconds + (System.nanoTime() - beganNanos) / 1e9;
     }
@@ -92,14 +109,11 @@ final class Turn {
     }
 
     /// Counts a finished run. Progress is saved only between runs, so that their number always fits what was counted.
-    ///
-    /// @return whether another run may follow
-    boolean finishRun() {
+    void finishRun() {
         ledger.finishRun(campaign);
         if (ledger.isSaveDue()) {
             ledger.save(counts());
         }
-        return secondsLeft() > 0 && hasRunsLeft();
     }
 
     Night.Campaign counts() {

@@ -1,38 +1,50 @@
 package dev.ordeal.workloads.cli.night;
 
+import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Sightings;
-import dev.ordeal.results.night.Sightings.Sight;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.record.RecordException;
+import dev.ordeal.workloads.cli.run.Plans;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.Failure;
+import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.triage.KnownBugs;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/// The violations of this night and of earlier ones. It recognizes one that shows again, and announces one that is new.
+/// The bugs of this night and of earlier ones, each with its smallest plan.
 final class Violations {
-    private final List<Sightings> earlier;
-    private final Sight tonight;
+    private final Signatures earlier;
+    private final Sightings.Sight tonight;
+    private final Path results;
     private final PrintWriter out;
+    private final KnownBugs known;
     private final Map<String, Sightings> found = new LinkedHashMap<>();
-
-    /// Violations by the names that this version gives them, if an earlier one gave them others.
-    private final Map<Signature, Sightings> renamed = new LinkedHashMap<>();
-
     private long sightings;
 
-    Violations(Progress begun, PrintWriter out) {
-        this.earlier = begun.before().all();
-        this.tonight = new Sight(begun.night().night(), begun.night().revision());
+    /// @param listedIds those that the suite lists under `known`
+    Violations(Progress begun, Set<String> listedIds, Path results, PrintWriter out) {
+        this.earlier = begun.before();
+        this.tonight = new Sightings.Sight(begun.night().night(), begun.night().revision());
+        this.results = results;
         this.out = out;
+        known = new KnownBugs(listedIds);
+        Stream.concat(earlier.all().stream(), begun.found().stream())
+                .forEach(stored -> known.add(stored, () -> planOf(stored.signature())));
         begun.found().forEach(seen -> found.put(seen.signature().id(), seen));
     }
 
-    Sight tonight() {
-        return tonight;
+    /// Those that are listed or stored, and those that this night has found so far.
+    KnownBugs known() {
+        return known;
     }
 
     List<Sightings> ofTonight() {
@@ -46,61 +58,69 @@ final class Violations {
 
     /// Those that a campaign found in earlier nights.
     Stream<Sightings> remembered(Campaign campaign) {
-        return earlier.stream().filter(seen -> seen.campaign().equals(campaign.name()));
+        return earlier.all().stream().filter(seen -> seen.campaign().equals(campaign.name()));
     }
 
     List<Long> failedSeeds(Campaign campaign) {
         return remembered(campaign).flatMap(seen -> seen.seeds().stream()).distinct().toList();
     }
 
-    /// Notes that the plan of a remembered violation now gives this signature.
-    void rename(Sightings remembered, Signature signature) {
-        renamed.put(signature, remembered);
+    /// The smallest plan of a bug; empty if it has none, or none that fits the system as it is now.
+    Optional<Scenario> planOf(Signature signature) {
+        boolean isStored =
+                Stream.concat(
+                                Stream.ofNullable(found.get(signature.id())),
+                                earlier.find(signature.id()).stream())
+                        .anyMatch(seen -> seen.smallest().plan() != null);
+        try {
+            return isStored
+                    ? Optional.of(Plans.read(results.resolve(planName(signature))))
+                    : Optional.empty();
+        } catch (RecordException | InvalidSystemException e) {
+            out.printf("the plan of %s is not used: %s%n", signature.id(), Failure.inOneLine(e));
+            return Optional.empty();
+        }
     }
 
-    /// The same violation in this night or an earlier one.
-    Optional<Sightings> like(Signature signature) {
-        return first(seen -> signature.isLike(seen.signature())).or(() -> renamedLike(signature));
+    /// Stores the smallest plan of a bug that this night has seen.
+    void keep(Signature signature, Scenario plan, String repeats, List<String> story) {
+        Path file = results.resolve(planName(signature));
+        Plans.write(plan, file);
+        Sightings.Smallest smallest =
+                new Sightings.Smallest(
+                        planName(signature), repeats, story, Program.command("replay", file));
+        found.computeIfPresent(signature.id(), (id, seen) -> seen.shownBy(smallest));
     }
 
-    private Optional<Sightings> renamedLike(Signature signature) {
-        return renamed.keySet().stream().filter(signature::isLike).findFirst().map(renamed::get);
+    private static String planName(Signature signature) {
+        return "plans/" + signature.id() + ".json";
     }
 
-    /// Looks at those of this night first.
-    Optional<Sightings> first(Predicate<Sightings> matches) {
-        return Stream.concat(found.values().stream(), earlier.stream()).filter(matches).findFirst();
-    }
-
-    /// Adds a violation that has no seed.
+    /// Counts one run with a bug, and announces the bug if it is new.
     ///
-    /// @param broken all violations of its run
+    /// @param seeds with which the next night begins
     void add(
             Campaign campaign,
             Signature signature,
             String sentence,
             String command,
-            List<String> broken) {
-        add(
+            List<Long> seeds) {
+        if (!known.contains(signature.id())) {
+            out.printf("new: %s: %s%n", signature.check(), sentence);
+        }
+        Sightings seen =
                 Sightings.once(
-                        signature, campaign.name(), sentence, tonight, command, List.of(), broken));
-    }
-
-    void add(Sightings seen) {
-        like(seen.signature()).ifPresentOrElse(same -> addAs(same, seen), () -> addNew(seen));
-    }
-
-    void addAs(Sightings same, Sightings seen) {
-        merge(seen.as(same.signature()));
-    }
-
-    void addNew(Sightings seen) {
-        out.printf("new: %s: %s%n", seen.signature().check(), seen.sentence());
-        merge(seen);
-    }
-
-    private void merge(Sightings seen) {
-        found.merge(seen.signature().id(), seen, Sightings::and);
+                        signature,
+                        campaign.name(),
+                        sentence,
+                        tonight,
+                        command,
+                        seeds,
+                        List.of(signature.violation()));
+        found.merge(signature.id(), seen, Sightings::and);
+        if (signature.needs().isPresent()) {
+            known.add(seen, Optional::empty);
+        }
         sightings++;
     }
 }

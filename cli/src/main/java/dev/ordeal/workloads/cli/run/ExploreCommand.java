@@ -14,6 +14,7 @@ import dev.ordeal.workloads.search.guided.Journal;
 import dev.ordeal.workloads.search.guided.SearchSummary;
 import dev.ordeal.workloads.search.guided.Space;
 import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.triage.KnownBugs;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -58,6 +59,7 @@ public final class ExploreCommand extends OrdealCommand {
                     "--tries",
                     "--resume",
                     "--keep-going",
+                    "--known",
                     "--shard",
                     "--master");
 
@@ -105,6 +107,14 @@ public final class ExploreCommand extends OrdealCommand {
                     "Go on with the search that had the same options and --seed. The system must be the same, too.")
     private boolean resumes;
 
+    @Option(
+            names = "--known",
+            paramLabel = "ID",
+            split = ",",
+            description =
+                    "The ids of known bugs, as a search or a nightly run prints them. They are listed, but neither end the search nor make it violated.")
+    private List<String> knownIds = List.of();
+
     @Mixin private SpaceOptions narrowing;
     @Mixin private SystemOptions systemOptions;
     @Mixin private ShardOption shard;
@@ -124,6 +134,11 @@ public final class ExploreCommand extends OrdealCommand {
                 !budget.isPositive() || mostTries < 1, "--budget and --tries must be above 0");
         WrongArgument.when(
                 seed == null && (resumes || shard.isGiven()), "--resume and --shard need --seed");
+        knownIds.forEach(id ->
+                WrongArgument.when(
+                        !id.matches("[0-9a-f]{10}"),
+                        "--known: the id of a bug has ten hexadecimal digits, unlike \"%s\"",
+                        id));
         long chosen = seed == null ? new SecureRandom().nextInt(1_000_000_000) : seed;
         // Shards share nothing, so each is a search with a seed of its own.
         Space space =
@@ -137,12 +152,9 @@ public final class ExploreCommand extends OrdealCommand {
         }
         PrintWriter messages = record.messages();
         SearchSummary summary;
-        try (SearchPrinter printer =
-                new SearchPrinter(
-                        record,
-                        keepGoing,
-                        typed(Set.of("--seed", "--resume", "--shard", "--around")))) {
-            Exploration exploration = exploration(space, record.results(), printer);
+        try (SearchPrinter printer = new SearchPrinter(record, keepGoing)) {
+            Exploration exploration =
+                    exploration(space, record.results(), new KnownBugs(knownIds), printer);
             messages.println(Program.command(typed(Set.of("--seed"))) + " --seed " + chosen);
             record.announceDownload(Choices.system(space.base().system()));
             Interrupt handler = Interrupt.stopping(" the search", exploration::interrupt, messages);
@@ -182,7 +194,8 @@ public final class ExploreCommand extends OrdealCommand {
         return narrowing.space(workload, chosenSeed, systemOptions, record.rules);
     }
 
-    public Exploration exploration(Space space, Path results, Exploration.Listener listener) {
+    public Exploration exploration(
+            Space space, Path results, KnownBugs known, Exploration.Listener listener) {
         LinuxCluster.requireMachine();
         Journal journal =
                 new Journal(results.resolve("searches").resolve(title(space, space.base().seed())));
@@ -193,7 +206,7 @@ public final class ExploreCommand extends OrdealCommand {
         if (!resumes) {
             journal.clear();
         }
-        return new Exploration(space, journal, listener);
+        return new Exploration(space, journal, results, known, listener);
     }
 
     /// Adds the rules of these options to a stored plan, which may be too old to have any.

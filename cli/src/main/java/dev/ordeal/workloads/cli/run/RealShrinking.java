@@ -4,42 +4,54 @@ import static dev.ordeal.checker.linear.Descriptions.length;
 import static dev.ordeal.checker.linear.Descriptions.many;
 
 import dev.ordeal.workloads.cli.terminal.Interrupt;
+import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Program;
-import dev.ordeal.workloads.session.RealTries;
-import dev.ordeal.workloads.sim.ChanceShrinker;
-import dev.ordeal.workloads.sim.Shrinker;
-import dev.ordeal.workloads.sim.Violation;
+import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.ChanceShrinker;
+import dev.ordeal.workloads.triage.Confirmed;
+import dev.ordeal.workloads.triage.Triage;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// What `shrink` does and prints for a run on real nodes: a line for each try, the story of the smallest run, and what that proves.
-record RealShrinking(Scenario given, Path results, Shrinker.Bounds bounds, PrintWriter out) {
+record RealShrinking(Scenario given, Path results, int maxRuns, Duration time, PrintWriter out) {
     /// Returns the exit code.
     ///
-    /// @param violation that of the recorded run; null if there is only its plan
-    int carryOut(@Nullable Violation violation) {
+    /// @param bug that of the recorded run; null if there is only its plan
+    int carryOut(@Nullable BugId bug) {
         out.printf(
                 "a run on a %s cluster repeats only by chance, so each smaller one is tried several times, for at most %s in all%n",
-                given.spec().cluster().word(), length(bounds.time().toNanos()));
+                given.spec().cluster().word(), length(time.toNanos()));
         String what = " the search: the smallest run so far follows";
         BestPlan best = new BestPlan(results, out);
-        try (RealTries tries =
-                new RealTries(results, violation, bounds.time(), done -> print(done, best))) {
-            // A try may take longer than the one before it.
-            CompletableFuture.delayedExecutor(bounds.time().toNanos(), TimeUnit.NANOSECONDS)
-                    .execute(tries::stop);
-            ChanceShrinker.Result result;
-            Interrupt interrupt = Interrupt.stopping(what, tries::stop, out);
-            try (interrupt) {
-                result = ChanceShrinker.shrink(given, tries, bounds.runs());
-            }
-            Optional<RealTries.Kept> kept = tries.publish();
+        Triage.Listener printer =
+                new Triage.Listener() {
+                    @Override
+                    public void tried(int runs, Scenario plan, String result) {
+                        out.printf("try %s: %s: %s%n", runs, size(plan), result);
+                        out.flush();
+                    }
+
+                    @Override
+                    public void progress(int runs, Scenario smallest) {
+                        best.keep(smallest);
+                    }
+                };
+        Cancellation cancellation = new Cancellation();
+        Interrupt interrupt = Interrupt.stopping(what, cancellation::cancel, out);
+        try (interrupt) {
+            Triage.ByChance shrunk =
+                    new Triage(results, cancellation)
+                            .shrinking(maxRuns, time)
+                            .watchedBy(printer)
+                            .shrinkByChance(given, bug);
+            ChanceShrinker.Result result = shrunk.counts();
+            Optional<Confirmed> kept = shrunk.smallest();
             if (kept.isEmpty()) {
                 out.printf(
                         "the violation did not show in %s of the whole plan, so nothing was shrunk. That does not prove that it is gone. In virtual time a seed repeats it every time: ordeal run … --cluster virtual --seeds 1..20%n",
@@ -52,19 +64,11 @@ record RealShrinking(Scenario given, Path results, Shrinker.Bounds bounds, Print
         }
     }
 
-    private void print(RealTries.Try done, BestPlan best) {
-        out.printf("try %s: %s: %s%n", done.number(), size(done.scenario()), done.outcome());
-        if (done.shows()) {
-            best.keep(done.scenario());
-        }
-        out.flush();
-    }
-
-    private void report(ChanceShrinker.Result result, RealTries.Kept kept) {
+    private void report(ChanceShrinker.Result result, Confirmed kept) {
         String how = result.finished() ? "shrunk" : "shrunk until it was stopped";
         out.printf("%n%s in %s: ", how, tries(result.runs()));
         out.printf("%s → %s%n%n", size(given), size(result.scenario()));
-        kept.story().forEach(out::println);
+        kept.judged().story().forEach(out::println);
         out.printf("%nreplay: %s%n", Program.command("replay", kept.directory().plan()));
         out.printf("report: %s%n", kept.directory().report());
         String again =
@@ -74,7 +78,7 @@ record RealShrinking(Scenario given, Path results, Shrinker.Bounds bounds, Print
                                 .formatted(result.shown(), tries(result.repeats()));
         out.printf(
                 "This proves that %s are enough to violate %s: the small run did so %s. It does not prove that all of them are needed.%n",
-                size(result.scenario()), kept.violation(), again);
+                size(result.scenario()), kept.violation().bug().check(), again);
     }
 
     private static String size(Scenario scenario) {

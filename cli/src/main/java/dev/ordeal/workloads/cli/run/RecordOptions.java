@@ -12,13 +12,15 @@ import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.ProgressLine;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.execute.Session.Adaptation;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
-import dev.ordeal.workloads.session.Session;
-import dev.ordeal.workloads.session.Session.Adaptation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -102,10 +104,16 @@ final class RecordOptions {
         String what = ": the run up to now is judged within about 10 s";
         // A simulated run has no handler: it is short, and the same seed must give the same run.
         boolean simulated = scenario.spec().cluster() == ClusterKind.SIM;
+        Cancellation interrupt = new Cancellation();
         Interrupt handler =
-                simulated ? null : Interrupt.stopping(what, session::interrupt, messages());
+                simulated ? null : Interrupt.stopping(what, interrupt::cancel, messages());
         try (handler) {
-            JudgedRun judged = carryOut(session, scenario, repeat, adaptation);
+            JudgedRun judged =
+                    carryOut(
+                            session.adapting(adaptation),
+                            scenario,
+                            repeat,
+                            Executor.of(scenario, interrupt));
             note.apply(session.directory()).map(judged::withNote).orElse(judged).print(out(), json);
             return judged.exitCode();
         } catch (WrongArgument e) {
@@ -133,7 +141,7 @@ final class RecordOptions {
         return session.repeatedBy(repeat).withNotes(this::print);
     }
 
-    JudgedRun carryOut(Session session, Scenario scenario, String repeat, Adaptation adaptation) {
+    JudgedRun carryOut(Session session, Scenario scenario, String repeat, Executor executor) {
         PrintWriter messages = messages();
         messages.println(repeat);
         if (scenario.spec().cluster() != ClusterKind.DOCKER) {
@@ -145,8 +153,9 @@ final class RecordOptions {
         try (ProgressLine line = new ProgressLine(messages)) {
             String seed = "seed " + scenario.spec().seed() + " ";
             judged =
-                    session.withProgress(state -> line.printIfDue(seed + state))
-                            .run(adaptation, watcher);
+                    executor.record(
+                            session.withProgress(state -> line.printIfDue(seed + state))
+                                    .watchedBy(watcher));
         }
         if (!keep && judged.exitCode() == 0) {
             session.directory().deleteNodeData();

@@ -4,32 +4,26 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.cli.terminal.ProgressLine;
-import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.guided.Exploration;
-import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
-import dev.ordeal.workloads.session.Session;
+import dev.ordeal.workloads.triage.Confirmed;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /// Shows a search on the terminal while it runs.
 final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     private static final int MOST_EVENTS = 12;
 
-    private final RecordOptions record;
     private final boolean keepGoing;
-    private final List<String> command;
+
     private final PrintWriter messages;
     private final ProgressLine line;
 
-    /// @param command the arguments of another search of this system
-    SearchPrinter(RecordOptions record, boolean keepGoing, List<String> command) {
-        this.record = record;
+    SearchPrinter(RecordOptions record, boolean keepGoing) {
+
         this.keepGoing = keepGoing;
-        this.command = command;
+
         messages = record.messages();
         line = new ProgressLine(messages);
     }
@@ -54,25 +48,26 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     }
 
     @Override
-    public Session begin(Scenario scenario) {
-        return Session.begin(scenario, record.results());
-    }
-
-    @Override
-    public boolean found(Scenario shrunk, Path wholePlan, RunDirectory run, JudgedRun judged) {
+    public boolean found(Confirmed finding) {
+        RunDirectory run = finding.directory();
         line.close();
-        messages.print(judged.text());
+        messages.print(finding.judged().text());
         Inevitability.read(run).ifPresent(this::print);
+        messages.println(
+                "bug "
+                        + finding.signature().id()
+                        + ": "
+                        + Printable.line(finding.signature().title()));
         messages.println("report: " + run.report());
         messages.println("to repeat it: " + Program.command("replay", run.plan()));
         messages.println("to shrink it further: " + Program.command("shrink", run.plan()));
         messages.println(
-                "to test a fix: "
+                "to keep it as a regression test: "
                         + Program.command(
-                                Stream.concat(
-                                                command.stream(),
-                                                Stream.of("--around", wholePlan.toString()))
-                                        .toList()));
+                                List.of(
+                                        "keep",
+                                        run.path().toString(),
+                                        "regressions/" + finding.signature().id() + ".json")));
         return keepGoing;
     }
 

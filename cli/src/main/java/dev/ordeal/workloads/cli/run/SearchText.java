@@ -44,7 +44,9 @@ final class SearchText {
                                 doubt.tries(), doubt.plan(), Printable.line(doubt.cause())));
         summary.discoveries()
                 .forEach(found ->
-                        out.printf("  %s: %s%n", found.run(), Printable.line(found.cause())));
+                        out.printf("  %s: %s%n", found.run(), Printable.line(found.label())));
+        summary.known()
+                .forEach(found -> out.printf("  known: %s%n", Printable.line(found.label())));
         if (summary.discoveries().isEmpty() && summary.tries() > 0) {
             print(summary.reach(), out);
             printCurve(summary.curve(), out);

@@ -1,10 +1,6 @@
 package dev.ordeal.workloads.cli.run;
 
-import dev.ordeal.workloads.campaign.Campaign;
 import dev.ordeal.workloads.campaign.Shard;
-import java.util.Iterator;
-import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -12,12 +8,6 @@ public record Seeds(long first, long last) {
     Seeds of(Shard shard) {
         Shard.Part part = shard.part(count(), "seeds");
         return new Seeds(first + part.from(), first + part.to() - 1);
-    }
-
-    <R> Iterator<Campaign.Unit<R>> units(LongFunction<R> work) {
-        return LongStream.rangeClosed(first, last)
-                .<Campaign.Unit<R>>mapToObj(seed -> () -> work.apply(seed))
-                .iterator();
     }
 
     public long count() {

@@ -12,29 +12,28 @@ import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.cli.results.RunTable;
 import dev.ordeal.workloads.cli.run.SeveralResults.Rest;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.RunException;
+import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.LiveClusters;
-import dev.ordeal.workloads.session.Session;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// The runs of several seeds: here, one after the other or, in virtual time, on all cores, or on other machines. Use an instance once.
-final class SeveralRuns {
+final class SeveralRuns implements Search.Listener<Run> {
     /// The page of all runs takes at most this part of the time, however many there are.
     private static final int TIME_PER_LISTING = 100;
 
@@ -48,12 +47,8 @@ final class SeveralRuns {
     private long nextListingNanos = System.nanoTime();
     private @Nullable Rest rest;
 
-    private boolean interrupted;
-    private boolean over;
-    private final Set<Session> active = new HashSet<>();
-
-    /// Those whose results are not in [#runs], by name.
-    private final Map<String, Session> open = new LinkedHashMap<>();
+    private volatile boolean interrupted;
+    private final Cancellation cancellation = new Cancellation();
 
     SeveralRuns(RecordOptions how, RunCommand command, boolean keepGoing) {
         this.how = how;
@@ -76,43 +71,59 @@ final class SeveralRuns {
 
     private void carryOutHere(Seeds seeds, ClusterKind cluster) throws InterruptedException {
         String what = ": the current run is judged within about 10 s, and no other one begins";
-        Interrupt handler = Interrupt.stopping(what, this::interrupt, messages);
+        Interrupt handler =
+                Interrupt.stopping(
+                        what,
+                        () -> {
+                            interrupted = true;
+                            cancellation.cancel();
+                        },
+                        messages);
         Threads threads = cluster.isVirtual() ? Threads.sideBySide() : Threads.inTurn();
         try (handler) {
-            threads.run(seeds.units(this::run), run -> add(run, null));
+            new Search(cluster, cancellation)
+                    .on(threads)
+                    .atMost(seeds.count())
+                    .run(
+                            index -> command.scenario(command.spec(seeds.first() + index)),
+                            this::run,
+                            this);
         } catch (RunException | ClusterException e) {
             // Nothing was started, because this machine cannot do it.
             rest = new Rest(ExitCode.FAILED, Failure.inOneLine(e));
         } finally {
-            dropTheRest();
+            cancellation.cancel();
+        }
+        if (rest == null && interrupted) {
+            rest = new Rest(ExitCode.UNDECIDED, "interrupted");
+        }
+        if (!runs.isEmpty()) {
+            directoryOf(runs.getLast()).publish();
+            listRuns();
         }
     }
 
-    /// Ends and deletes the runs that began before the last result was known. After an interrupt, the violated ones stay.
-    private synchronized void dropTheRest() throws InterruptedException {
-        over = true;
-        active.forEach(Session::interrupt);
-        while (!active.isEmpty()) {
-            wait();
+    @Override
+    public boolean accept(Run run) {
+        if (!add(run, null)) {
+            cancellation.cancel();
         }
-        // A run that could not start has no folder.
-        open.values().removeIf(session -> !Files.exists(session.directory().path()));
-        if (interrupted) {
-            open.values().stream()
-                    .map(session -> new Run(name(session), RunSummary.read(session.directory())))
-                    .filter(run -> SeveralResults.code(run) == ExitCode.VIOLATED)
-                    .toList()
-                    .forEach(run -> add(run, null));
+        return rest == null;
+    }
+
+    /// Deletes a run that began before the last result was known. It stays if it is violated and no earlier violation has ended the search.
+    @Override
+    public void acceptLate(Run run) {
+        boolean endedAtViolation = rest != null && rest.code() == ExitCode.VIOLATED;
+        if (SeveralResults.code(run) == ExitCode.VIOLATED && !endedAtViolation) {
+            add(run, null);
+        } else {
+            directoryOf(run).delete();
         }
-        if (open.isEmpty() && runs.isEmpty()) {
-            return;
-        }
-        open.values().forEach(session -> session.directory().delete());
-        Path results = how.results();
-        if (!runs.isEmpty()) {
-            new RunDirectory(results.resolve("runs").resolve(runs.getLast().name())).publish();
-        }
-        listRuns();
+    }
+
+    private RunDirectory directoryOf(Run run) {
+        return new RunDirectory(how.results().resolve("runs").resolve(run.name()));
     }
 
     private void listRuns() {
@@ -135,59 +146,30 @@ final class SeveralRuns {
         }
     }
 
-    private synchronized void interrupt() {
-        interrupted = true;
-        active.forEach(Session::interrupt);
-    }
-
-    private synchronized Session begin(Scenario scenario) {
-        if (over) {
-            throw new CancellationException();
-        }
-        Session session =
-                how.begin(scenario, command.repeat(scenario.spec())).ofSearch().unlisted();
-        if (scenario.spec().cluster() != ClusterKind.SIM) {
-            active.add(session);
-            open.put(name(session), session);
-            if (interrupted) {
-                session.interrupt();
-            }
-        }
-        return session;
-    }
-
-    private synchronized void leave(Session session) {
-        active.remove(session);
-        notifyAll();
-    }
-
-    private static String name(Session session) {
-        return session.directory().path().getFileName().toString();
-    }
-
     /// @throws RuntimeException if nothing was started; then there is no record
-    private Run run(long seed) {
-        Scenario scenario = command.scenario(command.spec(seed));
-        Session session = begin(scenario);
-        String name = name(session);
+    private Run run(Scenario scenario, Executor executor) {
         String repeat = command.repeat(scenario.spec());
+        Session session =
+                how.begin(scenario, repeat)
+                        .ofSearch()
+                        .unlisted()
+                        .adapting(LiveClusters::requireFaults);
+        String name = session.directory().path().getFileName().toString();
         try {
-            how.carryOut(session, scenario, repeat, LiveClusters::requireFaults);
+            how.carryOut(session, scenario, repeat, executor);
             return new Run(name, RunSummary.read(session.directory()));
         } catch (RuntimeException e) {
             if (!Files.exists(session.directory().path())) {
                 throw e;
             }
             return new Run(name, RunSummary.read(session.directory()).failed(Failure.inOneLine(e)));
-        } finally {
-            leave(session);
         }
     }
 
     /// @param host the machine that has its record; null: this one
-    private synchronized boolean add(Run run, @Nullable String host) {
+    private boolean add(Run run, @Nullable String host) {
         runs.add(run);
-        open.remove(run.name());
+
         if (host == null && System.nanoTime() - nextListingNanos >= 0) {
             listRuns();
         }
@@ -198,7 +180,7 @@ final class SeveralRuns {
             rest = new Rest(ExitCode.UNDECIDED, "interrupted");
         } else if (code == ExitCode.VIOLATED && !keepGoing) {
             rest = new Rest(code, "a run is violated, and there is no --keep-going");
-        } else if (failuresInARow == Session.MAX_FAILURES) {
+        } else if (failuresInARow == Search.MAX_FAILURES) {
             rest = new Rest(code, "the last %s runs failed".formatted(failuresInARow));
         }
         return rest == null;
@@ -206,7 +188,7 @@ final class SeveralRuns {
 
     private void print(Run run, @Nullable String host) {
         RunSummary summary = run.summary();
-        Path record = how.results().resolve("runs").resolve(run.name());
+        Path record = directoryOf(run).path();
         Object place = host == null ? record : host + ":" + record.toAbsolutePath();
         messages.printf("seed %s: %s: %s%n", summary.seed(), summary.verdict(), summary.sentence());
         if (host == null && SeveralResults.code(run) == ExitCode.VIOLATED) {

@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.cli.run;
 
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.cli.terminal.Choices;
@@ -10,23 +12,19 @@ import dev.ordeal.workloads.cli.terminal.ProgressLine;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.RunPath;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.JudgedRun;
-import dev.ordeal.workloads.session.JvmTrials;
 import dev.ordeal.workloads.session.Program;
-import dev.ordeal.workloads.session.RealTries;
-import dev.ordeal.workloads.session.Session;
 import dev.ordeal.workloads.sim.Draw;
-import dev.ordeal.workloads.sim.Shrinker;
-import dev.ordeal.workloads.sim.Shrinker.Bounds;
-import dev.ordeal.workloads.sim.Shrunk;
 import dev.ordeal.workloads.sim.Simulation;
-import dev.ordeal.workloads.sim.TimedTrials;
-import dev.ordeal.workloads.sim.Trials;
-import dev.ordeal.workloads.sim.Violation;
+import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.Confirmed;
+import dev.ordeal.workloads.triage.Shrunk;
+import dev.ordeal.workloads.triage.Triage;
 import dev.ordeal.workloads.workload.Workload;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +33,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -134,7 +131,7 @@ public final class ShrinkCommand extends OrdealCommand {
             WrongArgument.when(
                     kind == ClusterKind.ATTACH,
                     "a run on attached nodes cannot be shrunk, because each try needs new nodes: let Ordeal start them, with --cluster virtual, process, netns or docker");
-            return onRealNodes(given, recordedViolation().orElse(null));
+            return onRealNodes(given, recordedBug(given).orElse(null));
         }
         if (isElsewhere) {
             out().printf(
@@ -142,11 +139,11 @@ public final class ShrinkCommand extends OrdealCommand {
                             kind);
         }
         Scenario scenario = inJvm ? given : given.on(ClusterKind.SIM);
-        Trials trials = inJvm ? new JvmTrials(scenario) : Simulation::run;
+
         BestPlan best = new BestPlan(results.folder(), out());
         Optional<Shrunk> shrunk;
         try {
-            shrunk = shrink(scenario, trials, inJvm ? WITH_PROGRAMS : SIMULATED, best);
+            shrunk = shrink(scenario, inJvm ? WITH_PROGRAMS : SIMULATED, best);
         } catch (CancellationException e) {
             out().println(
                             "stopped before the whole plan was repeated, so nothing was shrunk: give it more time with --within");
@@ -158,7 +155,7 @@ public final class ShrinkCommand extends OrdealCommand {
             best.delete();
             return exitCode;
         }
-        Optional<Violation> real = isElsewhere ? recordedViolation() : Optional.empty();
+        Optional<BugId> real = isElsewhere ? recordedBug(given) : Optional.empty();
         if (real.isPresent()) {
             out().println("the run is not violated in simulation, so it is shrunk where it ran");
             return onRealNodes(given, real.get());
@@ -170,15 +167,25 @@ public final class ShrinkCommand extends OrdealCommand {
     }
 
     /// Empty if only a plan is given, or its run is not violated.
-    private Optional<Violation> recordedViolation() {
+    private Optional<BugId> recordedBug(Scenario given) {
         return plan != null && Files.isDirectory(plan)
-                ? RealTries.violationOf(RunDirectory.open(plan))
+                ? BugId.first(
+                        given,
+                        new Judge()
+                                .judge(
+                                        JudgedRun.record(RunDirectory.open(plan)),
+                                        Bounds.defaults()))
                 : Optional.empty();
     }
 
-    private int onRealNodes(Scenario given, @Nullable Violation violation) {
-        Bounds bounds = new Bounds(runs, Objects.requireNonNullElse(within, WITH_PROGRAMS));
-        return new RealShrinking(given, results.folder(), bounds, out()).carryOut(violation);
+    private int onRealNodes(Scenario given, @Nullable BugId bug) {
+        return new RealShrinking(
+                        given,
+                        results.folder(),
+                        runs,
+                        Objects.requireNonNullElse(within, WITH_PROGRAMS),
+                        out())
+                .carryOut(bug);
     }
 
     private Scenario scenario() {
@@ -195,47 +202,56 @@ public final class ShrinkCommand extends OrdealCommand {
                 () -> Draw.of(chosen, Objects.requireNonNull(seed), time, bug).scenario());
     }
 
-    private Optional<Shrunk> shrink(
-            Scenario scenario, Trials trials, Duration usual, BestPlan best) {
-        String what = " the search: the smallest run so far follows";
-        Interrupt interrupt = Interrupt.stopping(what, out());
-        Bounds bounds = new Bounds(runs, Objects.requireNonNullElse(within, usual));
-        TimedTrials timed = new TimedTrials(trials, bounds.time(), interrupt::happened);
-        int cores = Runtime.getRuntime().availableProcessors();
+    private Optional<Shrunk> shrink(Scenario scenario, Duration defaultTime, BestPlan best) {
+        Cancellation cancellation = new Cancellation();
+        Interrupt interrupt =
+                Interrupt.stopping(
+                        " the search: the smallest run so far follows",
+                        cancellation::cancel,
+                        out());
         try (interrupt;
                 ProgressLine line = new ProgressLine(out())) {
-            Predicate<Shrinker.Progress> printed =
-                    progress -> {
-                        best.keep(Objects.requireNonNull(progress.best()));
-                        if (line.isDue()) {
-                            line.print(inWords(progress));
+            Triage.Listener printer =
+                    new Triage.Listener() {
+                        @Override
+                        public void progress(int done, Scenario smallest) {
+                            best.keep(smallest);
+                            line.printIfDue(inWords(done, smallest));
                         }
-                        return !timed.isOver();
                     };
-            return Shrinker.shrink(scenario, timed, Violation::first, bounds, cores, printed);
+            return new Triage(results.folder(), cancellation)
+                    .shrinking(runs, Objects.requireNonNullElse(within, defaultTime))
+                    .watchedBy(printer)
+                    .shrink(scenario, null);
         }
     }
 
-    private static String inWords(Shrinker.Progress now) {
+    private static String inWords(int runs, Scenario smallest) {
         return String.format(
                 Locale.ROOT,
                 "%,d runs: %s strikes, %,d operations, %s nodes",
-                now.runs(),
-                now.strikes(),
-                now.operations(),
-                now.nodes());
+                runs,
+                smallest.plan().strikes().size(),
+                smallest.plan().arrivals().size(),
+                smallest.spec().nodes());
     }
 
     /// Repeats the smallest run to record it, and returns the exit code.
     private int report(Scenario first, Shrunk shrunk) {
         Scenario scenario = shrunk.scenario();
-        String title = "shrunk-" + scenario.spec().title();
-        Session session = Session.begin(scenario, results.folder(), title);
-        String replay = Program.command("replay", session.directory().plan());
-        JudgedRun judged = session.simulate();
+        Confirmed confirmed =
+                new Triage(results.folder(), new Cancellation())
+                        .confirm(shrunk.violation())
+                        .orElse(null);
+        if (confirmed == null) {
+            out().println("the smallest run was violated, but not again in a new process");
+            return ExitCode.UNDECIDED.number();
+        }
+        String replay = Program.command("replay", confirmed.directory().plan());
+        JudgedRun judged = confirmed.judged();
         boolean isCalm = scenario.conditions().equals(Simulation.calm(scenario.spec()));
         RunPlan before = first.plan();
-        String how = shrunk.finished() ? "shrunk" : "shrunk until it was stopped";
+        String how = shrunk.end().inWords();
         out().printf(Locale.ROOT, "%s in %,d runs: ", how, shrunk.runs());
         out().printf("strikes %s → %s, ", before.strikes().size(), shrunk.strikes());
         out().printf(

@@ -101,25 +101,6 @@ final class MemoryTest {
     }
 
     @Test
-    void aRareViolationCountsAsTheFrequentOneThatWasSeenWithIt() throws IOException {
-        Memory memory =
-                after(
-                        NOTHING,
-                        seen("seeds", 1, "rare"),
-                        seen("seeds", 9, "frequent", "rare"),
-                        seen("seeds", 2, "more", "frequent"));
-        assertThat(memory.seen())
-                .extracting(Seen::title, Seen::state, Seen::runs)
-                .containsExactly(tuple("commit: frequent", State.NEW, 12L));
-        assertThat(memory.signatures().all()).hasSize(1);
-        assertThat(memory.notes())
-                .hasSize(2)
-                .first()
-                .asString()
-                .startsWith("seeds: \"commit: rare\" (runs: 1) counts as ");
-    }
-
-    @Test
     void aViolationThatMayBeGoneIsNamed() throws IOException {
         Signatures before = new Signatures("2026-02-28", List.of(seen("seeds", 1, "rare")));
         assertThat(after(before).notes()).isEmpty();

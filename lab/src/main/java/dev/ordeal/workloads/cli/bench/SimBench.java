@@ -5,8 +5,10 @@ import dev.ordeal.workloads.board.OurService;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.Table;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.sim.Draw;
-import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
@@ -118,7 +120,8 @@ final class SimBench implements Callable<Integer> {
         do {
             Draw draw = Draw.of(workload, ++measured.lastSeed, null, null);
             if (draw.spec().nodes() == NODES && draw.spec().time().compareTo(LONGEST) < 0) {
-                Simulation.Outcome outcome = Simulation.run(draw);
+                Scenario plan = draw.scenario();
+                Outcome outcome = Executor.of(plan).run(plan);
                 measured.seeds++;
                 measured.operations += outcome.record().history().size();
                 measured.simulatedNanos += outcome.simulatedNanos();

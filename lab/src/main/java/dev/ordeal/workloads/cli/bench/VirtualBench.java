@@ -5,11 +5,12 @@ import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.Table;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.RunSpec;
-import dev.ordeal.workloads.session.Attempt;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.ProcessorTime;
-import dev.ordeal.workloads.session.Session;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -70,6 +71,7 @@ final class VirtualBench implements Callable<Integer> {
         WrongArgument.when(
                 !spec.cluster().hasDiskKinds(),
                 "bench virtual measures --cluster virtual: leave --cluster out");
+        Executor executor = Executor.of(spec.cluster(), new Cancellation());
         Path results = Files.createTempDirectory("ordeal-bench");
         try {
             LongConsumer recorded =
@@ -78,7 +80,7 @@ final class VirtualBench implements Callable<Integer> {
                                 Session.begin(run.scenario(spec.withSeed(seed)), results)
                                         .ofSearch()
                                         .unlisted();
-                        session.run(LiveClusters::requireFaults, Session.Watcher.NONE);
+                        executor.record(session.adapting(LiveClusters::requireFaults));
                         session.directory().delete();
                     };
             Table table = new Table("what", "runs", "s of CPU each", "tested programs");
@@ -89,7 +91,7 @@ final class VirtualBench implements Callable<Integer> {
                     table,
                     "a try without a record",
                     measure(seed -> {
-                        var unused = Attempt.of(run.scenario(spec.withSeed(seed)));
+                        var unused = executor.run(run.scenario(spec.withSeed(seed)));
                     }));
             PrintWriter out = command.commandLine().getOut();
             out.println("machine: " + Machine.description());

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.ordeal.workloads.board.OurService;
-import dev.ordeal.workloads.campaign.SimulatedRun;
-import dev.ordeal.workloads.campaign.Threads;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.workloads.swarm.UsualWork;
 import dev.ordeal.workloads.workload.Workload;
@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -55,13 +54,10 @@ final class WorkBench implements Callable<Integer> {
 
     private List<Map<String, Long>> coverage(Workload workload) throws InterruptedException {
         List<Map<String, Long>> coverage = new ArrayList<>();
-        new Threads()
+        new Search(ClusterKind.SIM)
+                .atMost(seeds)
                 .run(
-                        LongStream.rangeClosed(1, seeds)
-                                .mapToObj(seed ->
-                                        SimulatedRun.unit(
-                                                Draw.of(workload, seed, null, null), List.of()))
-                                .iterator(),
+                        index -> Draw.of(workload, index + 1, null, null).scenario(),
                         run -> coverage.add(run.outcome().inSwarm().counts()));
         return coverage;
     }

@@ -210,7 +210,8 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
         }
 
         @Override
-        public ExitCode search(String bug, Duration limit) throws IOException {
+        public ExitCode search(String bug, Duration limit)
+                throws IOException, InterruptedException {
             long most = budget.multipliedBy(hunts).plus(quiet).toMillis();
             double part = Math.min(1, limit.toMillis() / (double) Math.max(1, most));
             Result result = search(bug, part(budget, part), part(quiet, part));
@@ -228,7 +229,8 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
         }
 
         /// Called on any thread.
-        Result search(String bug, Duration time, Duration without) throws IOException {
+        Result search(String bug, Duration time, Duration without)
+                throws IOException, InterruptedException {
             RealBug searched =
                     RealBugs.ALL.stream()
                             .filter(it -> it.id().equals(bug))

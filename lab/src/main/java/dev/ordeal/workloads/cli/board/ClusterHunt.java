@@ -6,12 +6,16 @@ import dev.ordeal.node.bug.Bug;
 import dev.ordeal.workloads.board.Hunt;
 import dev.ordeal.workloads.board.Recipe;
 import dev.ordeal.workloads.board.Row;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.session.Session;
+import dev.ordeal.workloads.search.Search;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Searches for a planted bug on local processes or in containers. It makes one run after the other, each with the next seed and
@@ -21,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// @param ignored the names of checks that do not judge the runs
 record ClusterHunt(ClusterKind kind, Path results, List<String> ignored) implements Hunt {
     @Override
-    public Row hunt(@Nullable Bug bug, boolean planted, Duration budget, @Nullable Row before) {
+    public Row hunt(@Nullable Bug bug, boolean planted, Duration budget, @Nullable Row before)
+            throws InterruptedException {
         String id = bug == null ? Row.CORRECT : bug.id();
         String onlySimulated = planted ? Recipe.of(id).onlySimulated() : null;
         if (onlySimulated != null) {
@@ -29,19 +34,30 @@ record ClusterHunt(ClusterKind kind, Path results, List<String> ignored) impleme
         }
         long began = System.nanoTime();
         long firstSeed = before == null || before.seed() == null ? 1 : before.seed();
-        long runs = 0;
-        do {
-            long seed = firstSeed + runs;
-            Recipe recipe = planted ? Recipe.of(id) : Recipe.inTurn(seed);
-            Scenario scenario = recipe.scenario(kind, bug, seed);
-            List<Finding> violated = run(scenario);
-            runs++;
-            if (!violated.isEmpty()) {
-                return Row.found(
-                        id, planted, violated, recipe.workload(), seed, runs, since(began));
-            }
-        } while (System.nanoTime() - began < budget.toNanos());
-        return Row.notFound(id, planted, runs, since(began));
+        LongFunction<Recipe> recipes = seed -> planted ? Recipe.of(id) : Recipe.inTurn(seed);
+        List<List<Finding>> runs = new ArrayList<>();
+        new Search(kind)
+                .within(budget)
+                .run(
+                        index ->
+                                recipes.apply(firstSeed + index)
+                                        .scenario(kind, bug, firstSeed + index),
+                        this::run,
+                        violated -> {
+                            runs.add(violated);
+                            return violated.isEmpty();
+                        });
+        long lastSeed = firstSeed + runs.size() - 1;
+        return runs.getLast().isEmpty()
+                ? Row.notFound(id, planted, runs.size(), since(began))
+                : Row.found(
+                        id,
+                        planted,
+                        runs.getLast(),
+                        recipes.apply(lastSeed).workload(),
+                        lastSeed,
+                        runs.size(),
+                        since(began));
     }
 
     private static double since(long beganNanos) {
@@ -49,10 +65,10 @@ record ClusterHunt(ClusterKind kind, Path results, List<String> ignored) impleme
     }
 
     /// Makes one run, and returns the findings with a violation.
-    private List<Finding> run(Scenario scenario) {
+    private List<Finding> run(Scenario scenario, Executor executor) {
         Session session = Session.begin(scenario.ignoring(ignored), results);
         List<Finding> violated =
-                session.run(ClusterHunt::possible, Session.Watcher.NONE).judgement().violated();
+                executor.record(session.adapting(ClusterHunt::possible)).judgement().violated();
         if (violated.isEmpty()) {
             session.directory().delete();
         }

@@ -2,11 +2,13 @@ package dev.ordeal.workloads.cli.swarm;
 
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.results.record.RecordException;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
-import dev.ordeal.workloads.session.Session;
 import dev.ordeal.workloads.sim.Coverage;
 import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.workloads.swarm.SeedRange;
@@ -138,11 +140,9 @@ final class SeedReport {
         JudgedRun judged;
         String title = "sim-" + draw.spec().title();
         try {
-            Session session =
-                    Session.begin(draw.scenario().ignoring(work.ignored()), records, title)
-                            .repeatedBy(repeat)
-                            .ofSearch();
-            judged = session.simulate();
+            Scenario plan = draw.scenario().ignoring(work.ignored());
+            Session session = Session.begin(plan, records, title).repeatedBy(repeat).ofSearch();
+            judged = Executor.of(plan).record(session);
         } catch (RecordException | UncheckedIOException e) {
             return "not recorded in " + records + ": " + Failure.inOneLine(e);
         }

@@ -1,9 +1,7 @@
 package dev.ordeal.workloads.cli.swarm;
 
 import dev.ordeal.results.record.RecordException;
-import dev.ordeal.workloads.campaign.Campaign;
 import dev.ordeal.workloads.campaign.ShardFile;
-import dev.ordeal.workloads.campaign.Units;
 import dev.ordeal.workloads.cli.night.ComparedWork;
 import dev.ordeal.workloads.cli.run.MergedShards;
 import dev.ordeal.workloads.cli.run.Seeds;
@@ -15,6 +13,8 @@ import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.ShardOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.workloads.swarm.SeedRange;
@@ -29,7 +29,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -136,13 +135,11 @@ public final class SimCommand extends OrdealCommand implements ComparedWork, Mer
         SeedReport report = new SeedReport(all, results.folder(), out());
         long began = System.nanoTime();
         AtomicLong reported = new AtomicLong(began);
-        Campaign campaign = master.campaign();
-        Units<SeedRange> units = shard.of(all, SeedRange::of).units(campaign.unit());
+        SeedRange ofShard = shard.of(all, SeedRange::of);
         String what = ": the verdict on the seeds up to now follows";
         Interrupt interrupt = Interrupt.stopping(what, out());
-        Predicate<SeedResults> reportedNext =
+        Search.Listener<SeedResults> reportedNext =
                 unit -> {
-                    units.took(unit.seeds(), unit.workedNanos());
                     boolean more = report.add(unit);
                     long now = System.nanoTime();
                     if (now - reported.get() > PROGRESS_NANOS) {
@@ -152,7 +149,7 @@ public final class SimCommand extends OrdealCommand implements ComparedWork, Mer
                     return more && !interrupt.happened();
                 };
         try (interrupt) {
-            campaign.run(units, reportedNext);
+            new Search(ClusterKind.SIM).on(master.campaign()).run(ofShard, ofShard, reportedNext);
         }
         report.printTotals(System.nanoTime() - began, "a second");
         report.printMissing();

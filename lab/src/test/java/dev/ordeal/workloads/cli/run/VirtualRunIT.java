@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.ordeal.NewJvm;
 import dev.ordeal.virtual.kernel.Requirements;
 import dev.ordeal.workloads.cli.Main;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
-import dev.ordeal.workloads.session.LiveClusters;
-import dev.ordeal.workloads.session.Session;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -138,9 +139,10 @@ final class VirtualRunIT {
                 PlanJson.read(Files.readString(folder.resolve("results/latest/plan.json")));
         Session session = Session.begin(scenario, folder.resolve("results"), "stopped");
 
+        Cancellation interrupt = new Cancellation();
         JudgedRun judged =
-                session.withNotes(found -> session.interrupt())
-                        .run(LiveClusters::requireFaults, Session.Watcher.NONE);
+                Executor.of(scenario, interrupt)
+                        .record(session.withNotes(found -> interrupt.cancel()));
 
         assertThat(judged.exitCode()).isEqualTo(1);
         assertThat(judged.text()).contains("panic: at once", "not yet repeated");
@@ -164,15 +166,16 @@ final class VirtualRunIT {
         Path log = session.directory().node("n1").resolve("node.log");
         List<String> lines = new CopyOnWriteArrayList<>();
 
+        Cancellation interrupt = new Cancellation();
         var unused =
-                session.withProgress(
-                                line -> {
+                Executor.of(scenario, interrupt)
+                        .record(
+                                session.withProgress(line -> {
                                     if (line.contains("waiting") && log.toFile().length() > 0) {
                                         lines.add(line);
-                                        session.interrupt();
+                                        interrupt.cancel();
                                     }
-                                })
-                        .run(LiveClusters::requireFaults, Session.Watcher.NONE);
+                                }));
 
         assertThat(lines.getFirst()).matches("at [0-9.]+ s: waiting for n1 to serve .*");
     }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,7 +58,7 @@ final class GuidedPlansTest {
         Set<String> kinds = new HashSet<>();
         while (oneByOne.tries() < 50) {
             for (Scenario plan :
-                    IntStream.range(allAtOnce.tries(), allAtOnce.generationEnd())
+                    LongStream.range(allAtOnce.tries(), allAtOnce.size())
                             .mapToObj(allAtOnce::plan)
                             .toList()) {
                 assertThat(oneByOne.plan(oneByOne.tries()))
@@ -104,27 +105,6 @@ final class GuidedPlansTest {
 
         assertThat(lesson.observation().behaviours())
                 .containsOnlyKeys(Feature.Kind.EVENT.of("fsync wal"));
-    }
-
-    @Test
-    void aFindingWithAPowerFailureHidesNoneWithout() {
-        Observation without =
-                new Observation(
-                        ExitCode.VIOLATED,
-                        "stale read",
-                        "",
-                        1,
-                        1,
-                        Map.of(Feature.Kind.FAULT.of("kill"), 1L));
-        Observation with = without.with(Map.of(Feature.Kind.FAULT.of("power"), 1L));
-        List<Observation> tries = List.of(without, with, with.as(ExitCode.VIOLATED, "lost write"));
-
-        assertThat(tries)
-                .filteredOn(new Discovery(1, "stale read", "", "", 1, true)::explains)
-                .containsExactly(with);
-        assertThat(tries)
-                .filteredOn(new Discovery(1, "stale read", "", "", 1, false)::explains)
-                .containsExactly(without, with);
     }
 
     private List<String> borne(String tolerates) throws IOException {
@@ -184,6 +164,7 @@ final class GuidedPlansTest {
                         List.of(1),
                         reach,
                         List.of(new SearchSummary.Doubt(causeOfOneMore, "", 1, "")),
+                        List.of(),
                         List.of())
                 .exitCode();
     }
@@ -195,8 +176,8 @@ final class GuidedPlansTest {
                         List.of(
                                 verdict(2, Observation.TOO_HARSH, true),
                                 verdict(100, Observation.TOO_HARSH, false),
-                                verdict(100, Observation.OPEN + "n1 does not serve", true),
-                                verdict(100, SearchSummary.NOT_REPEATED + "stale read", true)))
+                                verdict(100, "n1 does not serve", true),
+                                verdict(100, "the JVM of the simulation ended", true)))
                 .containsOnly(ExitCode.UNDECIDED);
     }
 }

@@ -14,9 +14,10 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.virtual.kernel.Requirements;
 import dev.ordeal.virtual.world.Event;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.session.Attempt;
 import dev.ordeal.workloads.sim.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,15 +63,15 @@ final class TriggersIT {
                 .triggeredBy(new Trigger(event, 1, after));
     }
 
-    private static Attempt run(Scenario plan) {
-        return Attempt.of(plan);
+    private static Outcome run(Scenario plan) {
+        return Executor.of(plan).run(plan);
     }
 
-    private static List<FaultInjected> struck(Attempt run) {
+    private static List<FaultInjected> struck(Outcome run) {
         return run.history().nemesis(FaultInjected.class).toList();
     }
 
-    private static long slowOperations(Attempt run) {
+    private static long slowOperations(Outcome run) {
         History history = run.history();
         return IntStream.range(0, history.size())
                 .filter(i -> history.returnedNanos(i) - history.invokedNanos(i) >= 200 * MILLI)
@@ -83,7 +84,7 @@ final class TriggersIT {
         List<Boolean> lost = new ArrayList<>();
         for (String event : List.of("create values", "write values")) {
             for (boolean after : List.of(false, true)) {
-                Attempt run = run(plan("in-place", restart, at(event, after, "kill one", 1)));
+                Outcome run = run(plan("in-place", restart, at(event, after, "kill one", 1)));
                 assertThat(struck(run)).hasSize(2);
                 lost.add(
                         run.history()
@@ -97,14 +98,14 @@ final class TriggersIT {
     @Test
     void aTriggerCountsCallsOnTheDiskFromItsEvent() throws IOException {
         Strike pause = at("create new", false, "pause one", 300);
-        Attempt run =
+        Outcome run =
                 run(
                         plan(
                                 "rename",
                                 pause.triggeredBy(
                                         new Trigger("create new", 1, false).atDiskCall(3))));
         long struckNanos = struck(run).getFirst().timeNanos();
-        assertThat(run.events())
+        assertThat(run.trace().events())
                 .filteredOn(event ->
                         event.nanos() <= struckNanos + MILLI && Event.isOfDisk(event.kind()))
                 .extracting(Event::kind)
@@ -147,17 +148,17 @@ final class TriggersIT {
 
     @Test
     void aNodeMayEndWhenItsFsyncFails() throws IOException {
-        Attempt run = run(plan("rename", at("fsync new", false, "fail call", 100)));
+        Outcome run = run(plan("rename", at("fsync new", false, "fail call", 100)));
 
-        assertThat(run.events())
+        assertThat(run.trace().events())
                 .extracting(Event::line)
                 .containsOnlyOnce("panic: [Errno 5] Input/output error");
-        assertThat(run.outcome().verdict()).isInstanceOf(Verdict.Valid.class);
+        assertThat(run.verdict()).isInstanceOf(Verdict.Valid.class);
     }
 
     @Test
     void aTriggerComesInTheFirstStart() throws IOException {
-        Attempt run =
+        Outcome run =
                 run(
                         plan(
                                 "rename",
@@ -166,7 +167,7 @@ final class TriggersIT {
                                                 new Trigger("rename values", 1, false).ofStart())));
 
         assertThat(struck(run).getFirst().timeNanos()).isLessThan(run.history().invokedNanos(0));
-        assertThat(run.outcome().verdict()).isInstanceOf(Verdict.Valid.class);
+        assertThat(run.verdict()).isInstanceOf(Verdict.Valid.class);
     }
 
     private static Strike leg(long atMillis, String event, long millis) {
@@ -176,7 +177,7 @@ final class TriggersIT {
 
     @Test
     void aLegOfARelayLiftsTheOneBeforeOrComesWhenThatEnds() throws IOException {
-        Attempt run =
+        Outcome run =
                 run(
                         plan(
                                         "rename",
@@ -207,7 +208,7 @@ final class TriggersIT {
 
     @Test
     void aChoreIsEffectiveIfItSucceeds() throws IOException {
-        Attempt run =
+        Outcome run =
                 run(
                         plan(
                                 "rename",
@@ -223,17 +224,17 @@ final class TriggersIT {
 
     @Test
     void aRunKeepsItsBeginning() throws IOException {
-        List<Event> plain = run(plan("rename")).events();
+        List<Event> plain = run(plan("rename")).trace().events();
         Event[] beginning =
                 plain.stream().filter(event -> event.nanos() < MIDDLE).toArray(Event[]::new);
 
         assertThat(beginning).hasSizeGreaterThan(20);
-        assertThat(run(plan("rename", at("send never", false, "kill one", 1))).events())
+        assertThat(run(plan("rename", at("send never", false, "kill one", 1))).trace().events())
                 .isEqualTo(plain);
-        assertThat(run(plan("rename", at("fsync new", true, "power one", 1))).events())
+        assertThat(run(plan("rename", at("fsync new", true, "power one", 1))).trace().events())
                 .startsWith(beginning)
                 .isNotEqualTo(plain);
-        assertThat(run(plan("rename").withTiming(Timing.CALM.branched(MIDDLE, 1))).events())
+        assertThat(run(plan("rename").withTiming(Timing.CALM.branched(MIDDLE, 1))).trace().events())
                 .startsWith(beginning)
                 .isNotEqualTo(plain);
     }

@@ -14,6 +14,8 @@ import java.util.stream.IntStream;
 public final class Corpus {
     private static final int MOST_PLANS = 300;
 
+    /// A feature, and the plan that first showed it.
+    ///
     /// @param atNanos the time of the load at which the plan shows the feature
     public record Entry(Feature feature, long atNanos, Candidate plan) {}
 

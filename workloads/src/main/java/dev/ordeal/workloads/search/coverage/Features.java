@@ -4,7 +4,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.virtual.world.Event;
-import dev.ordeal.workloads.session.Attempt;
+import dev.ordeal.workloads.execute.Outcome;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -39,13 +39,13 @@ public final class Features {
     }
 
     /// Each with the time of the load at which it first showed.
-    public static Map<Feature, Long> of(Attempt attempt) {
-        History history = attempt.history();
+    public static Map<Feature, Long> of(Outcome outcome) {
+        History history = outcome.history();
         Features seen = new Features(history);
-        seen.addEvents(attempt.events());
-        seen.addTwins(attempt.events());
-        seen.addPairs(attempt.events(), kind -> kind.startsWith(Event.LOG + " "));
-        seen.addPairs(attempt.events(), Event::isOfDisk);
+        seen.addEvents(outcome.trace().events());
+        seen.addTwins(outcome.trace().events());
+        seen.addPairs(outcome.trace().events(), kind -> kind.startsWith(Event.LOG + " "));
+        seen.addPairs(outcome.trace().events(), Event::isOfDisk);
         history.nemesis(NemesisEvent.FaultProbed.class)
                 .filter(NemesisEvent.FaultProbed::effective)
                 .forEach(probe -> seen.add(Feature.ofFault(probe.fault().fault()), NO_TIME));
@@ -57,7 +57,8 @@ public final class Features {
                 > 1) {
             seen.add(Feature.NEW_LEADER, NO_TIME);
         }
-        attempt.expected()
+        outcome.trace()
+                .expected()
                 .forEach((what, happened) -> {
                     seen.add(Feature.Kind.EXPECTED.of(what), NO_TIME);
                     if (happened) {

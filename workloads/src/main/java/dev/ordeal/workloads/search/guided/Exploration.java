@@ -1,39 +1,46 @@
 package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
-import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.results.report.Summary;
+import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.campaign.Campaign;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.session.Attempt;
+import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.session.ExitCode;
-import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.ProcessorTime;
-import dev.ordeal.workloads.session.Session;
+import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.Confirmed;
+import dev.ordeal.workloads.triage.KnownBugs;
+import dev.ordeal.workloads.triage.SeenBugs;
+import dev.ordeal.workloads.triage.Triage;
+import dev.ordeal.workloads.triage.Triaged;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Iterator;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
-/// Carries out a [GuidedPlans] until its time is over or it has found something. It prints nothing.
+/// `ordeal explore` as a library: runs [GuidedPlans] in a [Search], writes the [Journal], and triages violations. It prints nothing.
 public final class Exploration {
-    /// Hears of a search, on the thread that carries it out.
-    public interface Listener {
-        void tried(Progress progress);
+    private static final int MIN_SHRINKING_RUNS = 80;
+    private static final int MAX_SHRINKING_RUNS = 500;
 
-        void note(String sentence);
+    /// Follows a search, on the thread that runs it.
+    public interface Listener extends Triage.Listener {
+        default void tried(Progress progress) {}
 
-        /// Begins the recorded run of a violated plan.
-        Session begin(Scenario scenario);
+        /// Takes a new bug, and tells whether the search goes on.
+        boolean found(Confirmed finding);
 
-        /// Takes a finding, and tells whether the search goes on.
-        ///
-        /// @param wholePlan the file of the try. A shrunk plan has too few operations to show that a fix holds
-        boolean found(Scenario shrunk, Path wholePlan, RunDirectory run, JudgedRun judged);
+        /// Takes a try that triage has traced to a known bug, or to one that this search has found before.
+        default void recognized(Triaged.Known known) {}
+
+        /// Takes a try that looks like such a bug, and was not triaged.
+        default void seenAgain(Signature signature) {}
     }
 
     /// The state of a search, with the real time since a try showed a new behaviour.
@@ -41,152 +48,175 @@ public final class Exploration {
 
     private final Space space;
     private final Journal journal;
+    private final Path results;
+    private final KnownBugs known;
     private final Listener listener;
-    private final GuidedPlans search;
+    private final GuidedPlans plans;
     private final Tally tally = new Tally();
+    private final SeenBugs seenBugs = new SeenBugs();
+    private final Cancellation interrupt = new Cancellation();
     private final double earlierCpuSeconds = ProcessorTime.ofEndedChildren();
     private long lastNewNanos = System.nanoTime();
-    private volatile boolean isOver;
-    private volatile boolean isInterrupted;
-    private boolean isTrying;
-
-    /// The next try, if it has a violation of a new cause.
-    private volatile @Nullable Observation suspect;
+    private int nextIndex;
+    private boolean goesOn = true;
 
     /// Goes on after the tries that the journal has.
-    public Exploration(Space space, Journal journal, Listener listener) {
+    ///
+    /// @param results gets the records of findings
+    public Exploration(
+            Space space, Journal journal, Path results, KnownBugs known, Listener listener) {
         this.space = space;
         this.journal = journal;
+        this.results = results;
+        this.known = known;
         this.listener = listener;
-        search = new GuidedPlans(space);
-        journal.replay(this::learn);
+        plans = new GuidedPlans(space);
+        journal.replay(line -> {
+            learn(line);
+            line.discoveries().stream()
+                    .map(Discovery::signature)
+                    .filter(Objects::nonNull)
+                    .filter(signature -> signature.needs().isPresent())
+                    .forEach(signature ->
+                            seenBugs.add(BugId.of(signature), BugId.of(signature), signature));
+        });
+        nextIndex = plans.tries();
     }
 
     /// Searches. Call it once.
     ///
     /// @param budget for the tries; the last violation is shrunk and explained after it
-    /// @param shrinking for shrinking and explaining each violation
+    /// @param triageTime caps the shrinking and explaining of each violation
     /// @throws ClusterException if the system does not run at all
-    public SearchSummary run(Campaign workers, Duration budget, Duration shrinking, long mostTries)
+    public SearchSummary run(Campaign workers, Duration budget, Duration triageTime, long maxTries)
             throws InterruptedException {
-        CompletableFuture<Void> timer =
-                CompletableFuture.runAsync(
-                        this::endTries,
-                        CompletableFuture.delayedExecutor(
-                                budget.toMillis(), TimeUnit.MILLISECONDS));
-        try {
-            while (!isOver && search.tries() < mostTries) {
-                tryUpTo((int) Math.min(mostTries, search.generationEnd()), workers);
-                Observation violated = suspect;
-                suspect = null;
-                if (violated != null && !investigate(violated, shrinking)) {
-                    break;
+        Cancellation deadline = interrupt.orAfter(budget);
+        while (goesOn && !deadline.isCancelled() && nextIndex < maxTries) {
+            Search search =
+                    new Search(space.base().cluster(), deadline)
+                            .on(workers)
+                            .startingAt(nextIndex)
+                            .atMost(maxTries);
+            for (TryResult result : searchUntilViolation(search)) {
+                if (goesOn) {
+                    triageAndRecord(result, triageTime);
                 }
             }
-        } finally {
-            timer.cancel(false);
         }
-        return tally.summary(Reach.of(space, search));
+        return tally.summary(Reach.of(space, plans), known);
     }
 
     /// Ends the search soon, from any thread. A violation that was found is still recorded.
     public void interrupt() {
-        isInterrupted = true;
-        endTries();
+        interrupt.cancel();
     }
 
-    private synchronized void endTries() {
-        isOver = true;
-        if (isTrying) {
-            Attempt.abortAll();
-        }
-    }
-
-    private synchronized void setTrying(boolean on) {
-        isTrying = on;
-    }
-
-    private void tryUpTo(int end, Campaign workers) throws InterruptedException {
-        BooleanSupplier isDropped = () -> isOver || suspect != null;
-        Iterator<Campaign.Unit<Observation>> units =
-                IntStream.iterate(
-                                search.tries(),
-                                index -> index < end && !isDropped.getAsBoolean(),
-                                index -> index + 1)
-                        .mapToObj(index -> Tries.unit(search.plan(index), isDropped))
-                        .iterator();
-        setTrying(true);
-        try {
-            // After a violation, the tries under way may end: their JVMs are needed next.
-            workers.run(
-                    units,
-                    seen -> {
-                        if (!isDropped.getAsBoolean()) {
-                            take(seen);
+    /// Triage needs the cores, so the search pauses for it.
+    ///
+    /// @return the try that needs a triage, and those that were running beside it
+    private List<TryResult> searchUntilViolation(Search search) throws InterruptedException {
+        List<TryResult> waiting = new ArrayList<>();
+        search.run(
+                plans,
+                TryResult::of,
+                new Search.Listener<TryResult>() {
+                    @Override
+                    public boolean accept(TryResult result) {
+                        if (result.bugs().stream().anyMatch(seenBugs::needsTriage)) {
+                            waiting.add(result);
+                            return false;
                         }
-                        return !isOver;
-                    });
-        } finally {
-            setTrying(false);
-        }
+                        result.bugs().stream().map(seenBugs::count).forEach(listener::seenAgain);
+                        record(result, result.observation(), List.of());
+                        return true;
+                    }
+
+                    @Override
+                    public void acceptLate(TryResult result) {
+                        waiting.add(result);
+                    }
+                });
+        return waiting;
     }
 
-    private void take(Observation seen) {
-        if (search.tries() == 0 && seen.result() == ExitCode.FAILED) {
-            throw new ClusterException(seen.sentence());
+    /// Triages the bugs of a try up to the first that is new. The others will show again.
+    private void triageAndRecord(TryResult result, Duration time) throws InterruptedException {
+        Observation seen = result.observation();
+        List<Discovery> discoveries = new ArrayList<>();
+        for (BugId suspect : result.bugs()) {
+            if (!seenBugs.needsTriage(suspect)) {
+                listener.seenAgain(seenBugs.count(suspect));
+                continue;
+            }
+            long cpuSeconds = Math.round(ProcessorTime.used().seconds() - earlierCpuSeconds);
+            listener.note(
+                    "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
+                            .formatted(nextIndex, cpuSeconds, seen.sentence()));
+            Triaged found = triage(time).run(violatedPlan(result), suspect).orElse(null);
+            if (found == null) {
+                seen = seen.doubted("a violation was not repeated in a new process");
+                break;
+            }
+            seenBugs.add(suspect, found.violation().bug(), found.signature());
+            if (!tally.hasFound(found.signature())) {
+                discoveries.add(Discovery.of(nextIndex, found, cpuSeconds));
+            }
+            if (found instanceof Confirmed confirmed) {
+                goesOn = listener.found(confirmed);
+                break;
+            }
+            listener.note("it is the known bug " + found.signature().id());
+            listener.recognized((Triaged.Known) found);
         }
-        if (search.isAtOptionalSurvey() && seen.result() != ExitCode.VALID) {
+        record(result, seen, discoveries);
+    }
+
+    /// A cancelled try is repeated only as far as it had come.
+    private Scenario violatedPlan(TryResult result) {
+        Scenario plan = plans.plan(nextIndex);
+        journal.keepPlan(nextIndex, plan);
+        return result.cut() == Outcome.Cause.CANCELLED
+                ? plan.until(
+                        Math.min(result.observation().virtualNanos(), plan.spec().time().toNanos()))
+                : plan;
+    }
+
+    /// What was hard to find is worth more runs.
+    private Triage triage(Duration time) {
+        return new Triage(results, interrupt)
+                .shrinking(
+                        Math.min(MAX_SHRINKING_RUNS, MIN_SHRINKING_RUNS + nextIndex / 8),
+                        time.multipliedBy(2).dividedBy(3))
+                .explaining(time.dividedBy(3))
+                .withNodeCounts(plans.planner.nodeCounts())
+                .knowing(violation -> seenBugs.match(violation).or(() -> known.match(violation)))
+                .watchedBy(listener);
+    }
+
+    private void record(TryResult result, Observation observed, List<Discovery> discoveries) {
+        int index = nextIndex++;
+        Observation seen = observed;
+        if (index == 0 && seen.result() == ExitCode.FAILED) {
+            failWithLogs(seen);
+        }
+        if (plans.isOptionalSurvey(index) && result.didNotStart()) {
             listener.note(
                     "no try will have --nodes %s: %s"
-                            .formatted(
-                                    search.plan(search.tries()).spec().nodes(), seen.sentence()));
-            write(seen.as(ExitCode.UNDECIDED, ""), null);
+                            .formatted(plans.plan(index).spec().nodes(), seen.sentence()));
+            seen = seen.excused("");
+        }
+        boolean isLearned = index == plans.tries() && result.cut() != Outcome.Cause.CANCELLED;
+        if (!isLearned && !SearchSummary.Doubt.mayHideViolation(seen.cause())) {
             return;
         }
-        boolean isNewCause = !seen.cause().isEmpty() && !tally.knowsCauseOf(seen);
-        if (isNewCause) {
-            journal.keepPlan(search.tries(), search.plan(search.tries()));
+        if (tally.isFirstDoubtLike(seen)) {
+            journal.keepPlan(index, plans.plan(index));
         }
 
-        if (isNewCause && seen.result() == ExitCode.VIOLATED) {
-            suspect = seen;
-        } else {
-            write(seen, null);
-        }
-    }
-
-    /// @return whether the search goes on
-    private boolean investigate(Observation seen, Duration shrinking) throws InterruptedException {
-        int index = search.tries();
-        long cpuSeconds = Math.round(ProcessorTime.used().seconds() - earlierCpuSeconds);
-        listener.note(
-                "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
-                        .formatted(index, cpuSeconds, seen.sentence()));
-        Inquest inquest = new Inquest(shrinking, listener, () -> isInterrupted);
-        Inquest.Result result =
-                inquest.hold(search.plan(index), search.planner.nodeCounts(), index).orElse(null);
-        if (result == null) {
-            write(seen.as(ExitCode.UNDECIDED, SearchSummary.NOT_REPEATED + seen.cause()), null);
-            return true;
-        }
-        write(
-                seen,
-                new Discovery(
-                        index,
-                        seen.cause(),
-                        Summary.of(result.judged().judgement()).sentence(),
-                        result.run().path().toString(),
-                        cpuSeconds,
-                        seen.hasPowerFailure()
-                                && result.plan().plan().strikes().stream()
-                                        .anyMatch(
-                                                strike -> strike.fault().kind().equals("power"))));
-
-        return listener.found(result.plan(), journal.planOf(index), result.run(), result.judged());
-    }
-
-    private void write(Observation seen, @Nullable Discovery discovery) {
-        Journal.Line line = new Journal.Line(search.delta(seen), discovery);
+        Journal.Line line =
+                isLearned
+                        ? new Journal.Line(plans.delta(seen), discoveries, null)
+                        : new Journal.Line(plans.delta(seen.with(Map.of())), discoveries, index);
         journal.append(line);
         learn(line);
         if (!line.lesson().observation().behaviours().isEmpty()) {
@@ -194,14 +224,25 @@ public final class Exploration {
         }
         listener.tried(
                 new Progress(
-                        search.tries(),
+                        plans.tries(),
                         Duration.ofNanos(tally.virtualNanos()),
-                        search.behaviours().size(),
+                        plans.behaviours().size(),
                         Duration.ofNanos(System.nanoTime() - lastNewNanos)));
     }
 
+    /// A try leaves no logs. A recorded run of it fails in the same way, and keeps the logs that its message names.
+    private void failWithLogs(Observation firstTry) {
+        Scenario plan = plans.plan(0);
+        Executor.of(plan, interrupt).record(Session.begin(plan, results).ofSearch());
+        throw new ClusterException(firstTry.sentence());
+    }
+
     private void learn(Journal.Line line) {
-        tally.add(line, journal.planOf(search.tries()));
-        search.learn(line.lesson());
+        tally.add(
+                line,
+                journal.planOf(Objects.requireNonNullElse(line.unlearnedIndex(), plans.tries())));
+        if (line.unlearnedIndex() == null) {
+            plans.learn(line.lesson());
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.PlanSource;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.coverage.Corpus;
 import dev.ordeal.workloads.search.coverage.Feature;
@@ -16,7 +17,7 @@ import java.util.Set;
 
 /// Numbers the tries, and learns from them by generations. A try depends only on the seed and on earlier generations, so the tries are the
 /// same however many are carried out at once.
-final class GuidedPlans {
+final class GuidedPlans implements PlanSource {
     /// Generations double from this size, because the first tries teach most.
     private static final int FIRST_GENERATION = 8;
 
@@ -46,7 +47,8 @@ final class GuidedPlans {
     }
 
     /// The first try that cannot be drawn yet.
-    int generationEnd() {
+    @Override
+    public long size() {
         return generationEnd;
     }
 
@@ -54,13 +56,14 @@ final class GuidedPlans {
         return Collections.unmodifiableSet(featureNumbers.keySet());
     }
 
-    /// Whether the next try only asks if the system runs with another number of nodes, which nobody has claimed.
-    boolean isAtOptionalSurvey() {
-        return tries > 0 && tries < planner.surveys();
+    /// Whether a try only asks if the system runs with another number of nodes, which nobody has claimed.
+    boolean isOptionalSurvey(int index) {
+        return index > 0 && index < planner.surveys();
     }
 
-    Scenario plan(int index) {
-        return planner.draw(index).scenario().withRules(rules);
+    @Override
+    public Scenario plan(long index) {
+        return planner.draw(Math.toIntExact(index)).scenario().withRules(rules);
     }
 
     CoverageDelta delta(Observation ofNextTry) {

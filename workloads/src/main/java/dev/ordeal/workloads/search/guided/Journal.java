@@ -1,5 +1,9 @@
 package dev.ordeal.workloads.search.guided;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.results.record.Folders;
@@ -12,6 +16,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +25,16 @@ import org.jspecify.annotations.Nullable;
 public record Journal(Path directory) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /// @param discovery null: the try found nothing new
-    record Line(CoverageDelta lesson, @Nullable Discovery discovery) {}
+    /// @param discoveries the bugs that this try was the first to show; version 1 had at most one, as `discovery`
+    /// @param unlearnedIndex the index of a try that the end of the search cut short or put out of order. It counts for the verdict, but a
+    ///     resumed search runs it again. Null for all others
+    record Line(
+            CoverageDelta lesson,
+            @JsonAlias("discovery")
+                    @JsonFormat(with = JsonFormat.Feature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
+                    @JsonSetter(nulls = Nulls.AS_EMPTY)
+                    List<Discovery> discoveries,
+            @Nullable Integer unlearnedIndex) {}
 
     private Path file() {
         return directory.resolve("tries.jsonl");

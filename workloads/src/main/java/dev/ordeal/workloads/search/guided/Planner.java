@@ -22,7 +22,6 @@ import dev.ordeal.workloads.search.strategy.EventRule;
 import dev.ordeal.workloads.search.strategy.FaultStrategy;
 import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
-import dev.ordeal.workloads.session.ExitCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -73,7 +72,7 @@ final class Planner {
     }
 
     void learnSurvey(int index, Observation seen) {
-        if (index == 0 || seen.result() == ExitCode.VALID) {
+        if (index == 0 || !seen.rulesOutItsSize()) {
             working.add(surveyed.get(index));
         }
         if (index > 0) {

@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.search.guided;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.Comparator;
 import java.util.List;
@@ -11,21 +13,26 @@ import java.util.Optional;
 /// @param results the number of tries with each
 /// @param curve the number of behaviours after each twentieth of the tries
 /// @param doubts why tries got no verdict
+/// @param discoveries the bugs that are new
+/// @param known the known bugs that showed, which do not make the search violated
 public record SearchSummary(
         Map<ExitCode, Integer> results,
         long virtualNanos,
         List<Integer> curve,
         Reach reach,
         List<Doubt> doubts,
-        List<Discovery> discoveries) {
-    /// The beginning of the cause of a violation that a new process did not repeat.
-    static final String NOT_REPEATED = "not repeated: ";
+        List<Discovery> discoveries,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Discovery> known) {
 
     /// Fewer valid tries are no search.
     private static final int FEWEST_VALID = 5;
 
     /// The tries with one cause, and the file with the plan of the first.
     public record Doubt(String cause, String sentence, int tries, String plan) {
+        static boolean mayHideViolation(String cause) {
+            return !List.of("", Observation.TOO_HARSH, Observation.TOO_SLOW).contains(cause);
+        }
+
         Doubt and(Doubt later) {
             return new Doubt(cause, sentence, tries + later.tries, plan);
         }
@@ -57,24 +64,32 @@ public record SearchSummary(
         }
         return whyUndecided()
                 .orElse(
-                        "no violation in %s tries, of which %s are valid"
-                                .formatted(tries(), count(ExitCode.VALID)));
+                        "no %sviolation in %s tries, of which %s are valid"
+                                .formatted(
+                                        known.isEmpty() ? "" : "new ",
+                                        tries(),
+                                        count(ExitCode.VALID)));
     }
 
-    private Optional<String> whyUndecided() {
-        for (Doubt doubt : doubts) {
-            if (doubt.cause.startsWith(NOT_REPEATED)) {
-                return Optional.of(
-                        "a try was violated, but not again in a new process: " + doubt.sentence);
-            }
-            if (doubt.cause.startsWith(Observation.OPEN)) {
-                return Optional.of(
-                        "%s of %s tries got no verdict: %s"
-                                .formatted(doubt.tries, tries(), doubt.sentence));
-            }
-        }
+    /// Why a try may hide a violation, with its plan.
+    public Optional<String> whyIncomplete() {
+        return doubts.stream()
+                .filter(doubt -> Doubt.mayHideViolation(doubt.cause))
+                .findFirst()
+                .map(doubt ->
+                        "%s of %s tries got no verdict: %s (%s)"
+                                .formatted(doubt.tries, tries(), doubt.sentence, doubt.plan));
+    }
+
+    /// Why the search proves too little, whatever it has found.
+    public Optional<String> whyUndecided() {
+        return whyIncomplete().or(this::whyTooLittleWasTested);
+    }
+
+    private Optional<String> whyTooLittleWasTested() {
         int valid = count(ExitCode.VALID);
-        if (valid < FEWEST_VALID || 2 * valid < tries() || 10 * count(ExitCode.FAILED) > tries()) {
+        int decided = valid + count(ExitCode.VIOLATED);
+        if (decided < FEWEST_VALID || 2 * decided < tries()) {
             return Optional.of(
                     "only %s of %s tries are valid: %s"
                             .formatted(

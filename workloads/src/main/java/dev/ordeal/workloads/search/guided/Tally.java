@@ -1,6 +1,8 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.triage.KnownBugs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// Counts what the tries of a search have shown.
@@ -35,9 +38,12 @@ final class Tally {
         if (!seen.behaviours().isEmpty()) {
             curve.put(tries, behavioursAfter(tries) + seen.behaviours().size());
         }
-        if (line.discovery() != null) {
-            discoveries.add(line.discovery());
-        } else if (seen.result() != ExitCode.VIOLATED && !seen.cause().isEmpty()) {
+        discoveries.addAll(line.discoveries());
+        if (seen.rulesOutItsSize() && seen.virtualNanos() > 0) {
+            // Version 1 of the journal also left out a size with which the system had started.
+            seen = seen.doubted("an earlier release ignored this try");
+        }
+        if (isDoubt(seen)) {
             doubts.merge(
                     seen.cause(),
                     new SearchSummary.Doubt(seen.cause(), seen.sentence(), 1, plan.toString()),
@@ -49,12 +55,21 @@ final class Tally {
         return Objects.requireNonNull(curve.floorEntry(count)).getValue();
     }
 
-    boolean knowsCauseOf(Observation seen) {
-        return doubts.containsKey(seen.cause())
-                || discoveries.stream().anyMatch(found -> found.explains(seen));
+    boolean isFirstDoubtLike(Observation seen) {
+        return isDoubt(seen) && !doubts.containsKey(seen.cause());
     }
 
-    SearchSummary summary(Reach reach) {
+    private static boolean isDoubt(Observation seen) {
+        return seen.result() != ExitCode.VIOLATED && !seen.cause().isEmpty();
+    }
+
+    boolean hasFound(Signature signature) {
+        return discoveries.stream().anyMatch(found -> signature.equals(found.signature()));
+    }
+
+    SearchSummary summary(Reach reach, KnownBugs known) {
+        Predicate<Discovery> isKnown =
+                found -> found.signature() != null && known.contains(found.signature().id());
         List<Integer> points =
                 IntStream.rangeClosed(1, CURVE_POINTS)
                         .mapToObj(
@@ -66,7 +81,8 @@ final class Tally {
                 points,
                 reach,
                 List.copyOf(doubts.values()),
-                List.copyOf(discoveries));
+                discoveries.stream().filter(isKnown.negate()).toList(),
+                discoveries.stream().filter(isKnown).toList());
     }
 
     long virtualNanos() {

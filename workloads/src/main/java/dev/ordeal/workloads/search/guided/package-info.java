@@ -1,5 +1,5 @@
-/// The search of `ordeal explore`. [GuidedPlans] is pure: it draws plans, and learns from what they showed. [Exploration] carries them out, and
-/// hands each violation to an [Inquest].
+/// The guided search of `ordeal explore`. [GuidedPlans] is pure: it draws plans, and learns from what they showed. [Exploration] runs them,
+/// and hands each violation to a triage.
 @NullMarked
 package dev.ordeal.workloads.search.guided;
 

@@ -1,0 +1,170 @@
+package dev.ordeal.workloads.cli.night;
+
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.night.Sightings;
+import dev.ordeal.results.night.Signature;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Try;
+import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.Confirmed;
+import dev.ordeal.workloads.triage.SeenBugs;
+import dev.ordeal.workloads.triage.Triage;
+import dev.ordeal.workloads.triage.Triaged;
+import dev.ordeal.workloads.triage.Violation;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Triages the violated runs of a night, and keeps the smallest plan of each bug.
+final class NightTriage {
+    private static final int SIMULATED_RUNS = 5_000;
+    private static final int VIRTUAL_RUNS = 100;
+
+    /// Each night shrinks the plan of a known bug a little further.
+    private static final int RUNS_FOR_KNOWN = 12;
+
+    private static final int REPETITIONS = 2;
+
+    private static final Comparator<Scenario> BY_SIZE =
+            Comparator.<Scenario>comparingInt(plan -> plan.plan().strikes().size())
+                    .thenComparingInt(plan -> plan.plan().arrivals().size());
+
+    private final Violations violations;
+    private final Path results;
+    private final PrintWriter out;
+    private final SeenBugs seenBugs = new SeenBugs();
+
+    NightTriage(Violations violations, Path results, PrintWriter out) {
+        this.out = out;
+        this.violations = violations;
+        this.results = results;
+    }
+
+    /// Reports the bugs of a run, up to the first that is new. The others will show again.
+    ///
+    /// @param story of its record; empty if it has none
+    void report(Turn turn, Scenario plan, Judgement judgement, List<String> story, String command)
+            throws InterruptedException {
+        List<Long> seeds = List.of(plan.spec().seed());
+        for (BugId suspect : BugId.allIn(plan, judgement)) {
+            Violation violation = new Violation(suspect, plan, judgement);
+            if (!seenBugs.needsTriage(suspect)) {
+                violations.add(
+                        turn.campaign(),
+                        seenBugs.count(suspect),
+                        violation.sentence(),
+                        command,
+                        seeds);
+                continue;
+            }
+            Optional<Triaged> triaged =
+                    Executor.of(plan).isDeterministic()
+                            ? triage(turn, plan).run(plan, suspect)
+                            : Optional.empty();
+            // A violation that does not repeat has still happened.
+            Violation smallest = triaged.map(Triaged::violation).orElse(violation);
+            Optional<Signature> known = violations.known().match(smallest);
+            Signature signature = known.orElse(smallest.bug().toSignature());
+            seenBugs.add(suspect, smallest.bug(), signature);
+            violations.add(turn.campaign(), signature, smallest.sentence(), command, seeds);
+            if (triaged.isPresent()) {
+                keepIfSmaller(triaged.get());
+            } else if (violations.planOf(signature).isEmpty()) {
+                violations.keep(signature, plan, repeats(violation), story);
+            }
+            if (known.isEmpty()) {
+                return;
+            }
+        }
+    }
+
+    /// Runs the plan of a bug of an earlier night. So small a plan proves little, so only a violation matters.
+    void replay(Turn turn, Sightings remembered, Scenario plan) throws InterruptedException {
+        Try done = Try.of(plan, Executor.of(plan));
+        turn.count(
+                done.result() == ExitCode.UNDECIDED && done.doubt().isEmpty()
+                        ? ExitCode.VALID
+                        : done.result());
+        Judgement judgement = done.outcome().judgement();
+        Signature signature = remembered.signature();
+        BugId bug = BugId.of(signature);
+        if (!bug.isIn(judgement)) {
+            report(turn, plan, judgement, List.of(), remembered.smallest().command());
+            return;
+        }
+        violations.add(
+                turn.campaign(),
+                signature,
+                remembered.sentence(),
+                remembered.smallest().command(),
+                List.of());
+        new Triage(results, new Cancellation())
+                .shrinking(
+                        RUNS_FOR_KNOWN,
+                        Duration.ofSeconds(Math.max(0, (long) turn.secondsLeft() / 20)))
+                .shrinkIfPossible(plan, bug)
+                .ifPresent(
+                        shrunk -> keepIfSmaller(new Triaged.Known(shrunk.violation(), signature)));
+    }
+
+    /// Stores the plan of a finding, unless its bug already has one that is as small. The story belongs to the plan, so it needs a record.
+    void keepIfSmaller(Triaged found) {
+        Violation violation = found.violation();
+        if (violations
+                .planOf(found.signature())
+                .filter(stored -> BY_SIZE.compare(stored, violation.plan()) <= 0)
+                .isPresent()) {
+            return;
+        }
+        Optional<Confirmed> recorded =
+                found instanceof Confirmed confirmed
+                        ? Optional.of(confirmed)
+                        : new Triage(results, new Cancellation()).confirm(violation);
+        recorded.ifPresent(run ->
+                violations.keep(
+                        found.signature(),
+                        violation.plan(),
+                        repeats(violation),
+                        run.judged().story()));
+    }
+
+    private Triage triage(Turn turn, Scenario plan) {
+        int runs = plan.spec().cluster() == ClusterKind.SIM ? SIMULATED_RUNS : VIRTUAL_RUNS;
+        Duration cap = Duration.ofSeconds(Math.clamp((long) turn.secondsLeft() / 2, 20, 120));
+        return new Triage(results, new Cancellation())
+                .shrinking(runs, cap)
+                .knowing(violations.known()::match)
+                .watchedBy(
+                        new Triage.Listener() {
+                            @Override
+                            public void note(String sentence) {
+                                out.println(Printable.line(sentence));
+                            }
+                        });
+    }
+
+    /// Runs the plan again, and says how often it showed the bug.
+    private static String repeats(Violation violation) {
+        List<Try> tries =
+                Stream.generate(() -> Try.of(violation.plan(), Executor.of(violation.plan())))
+                        .limit(REPETITIONS)
+                        .toList();
+        long violated =
+                tries.stream()
+                        .filter(done -> violation.bug().isIn(done.outcome().judgement()))
+                        .count();
+        long failed = tries.stream().filter(done -> done.result() == ExitCode.FAILED).count();
+        return "violated in %s of %s repetitions".formatted(violated, REPETITIONS)
+                + (failed == 0 ? "" : ", of which %s failed".formatted(failed))
+                + (violated + failed == REPETITIONS ? "" : ", so it depends on more than the plan");
+    }
+}

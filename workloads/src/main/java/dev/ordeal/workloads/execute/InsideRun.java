@@ -1,0 +1,87 @@
+package dev.ordeal.workloads.execute;
+
+import dev.ordeal.checker.history.HistoryWriter;
+import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.jvm.NodeVisit;
+import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.Progress;
+import dev.ordeal.workloads.run.Runner;
+import dev.ordeal.workloads.session.Failure;
+import dev.ordeal.workloads.session.LiveClusters;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// The program that carries out a run in virtual time. It is a process of the same simulation as its nodes, so that clients, faults and
+/// timers are in virtual time too. [SimulatedJvm] starts it.
+final class InsideRun {
+    /// The run in the folder of the JVM: the same path in every run, because programs may do things in the order of their paths.
+    static final Path FOLDER = Path.of("run");
+
+    static final String PLAN = "plan.json";
+    static final String HISTORY = "history.jsonl";
+    static final String NODES = "nodes";
+
+    /// Why the run failed; missing if it did not.
+    static final String FAILURE = "failure.txt";
+
+    /// An empty file that exists if the failure was [that the cluster never answered][Failure#isUnanswered].
+    static final String UNANSWERED = "unanswered";
+
+    /// Begins a line of the standard output with the virtual time in nanoseconds, and the state of the run in words.
+    static final String PROGRESS = "ordeal-progress ";
+
+    private static final long PROGRESS_NANOS = 250_000_000L;
+
+    public static void main(String[] arguments) throws IOException {
+        try {
+            carryOut(PlanJson.read(Files.readString(FOLDER.resolve(PLAN))));
+        } catch (RuntimeException | Error e) {
+            e.printStackTrace();
+            Files.writeString(FOLDER.resolve(FAILURE), Failure.inOneLine(e));
+            if (Failure.isUnanswered(e)) {
+                Files.writeString(FOLDER.resolve(UNANSWERED), "");
+            }
+        }
+        // Libraries of clients leave threads and shutdown hooks behind.
+        Runtime.getRuntime().halt(0);
+    }
+
+    /// In every run, also if nobody watches: a run must make the same steps either way.
+    private static void tellProgress(EventLoop loop, Runner runner, LiveCluster nodes) {
+        Progress progress = runner.progress();
+        Optional<String> awaited = nodes.waitsFor();
+        String restarts =
+                progress.phase() == RunPhase.START
+                        ? ""
+                        : awaited.map("  waiting for "::concat).orElse("");
+        System.out.println(PROGRESS + loop.nanos() + " " + progress.inWords(awaited) + restarts);
+        var unused = loop.after(PROGRESS_NANOS, () -> tellProgress(loop, runner, nodes));
+    }
+
+    private static void carryOut(Scenario scenario) throws IOException {
+
+        EventLoop loop = new EventLoop();
+        ClusterSpec spec = LiveClusters.spec(scenario, FOLDER.resolve(NODES));
+        try (LiveCluster nodes = LiveClusters.create(scenario.spec().cluster(), spec, loop);
+                HistoryWriter history = new HistoryWriter(FOLDER.resolve(HISTORY))) {
+            if (scenario.timing() != null) {
+                nodes.use(scenario.timing());
+            }
+            Runner runner = Session.runner(scenario, nodes, history, 0);
+            NodeVisit.planIfAsked(nodes, loop);
+            var unused = loop.after(0, () -> tellProgress(loop, runner, nodes));
+            try {
+                loop.runUntil(runner.start());
+                loop.runUntil(runner.run());
+            } finally {
+                runner.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.ordeal.workloads.execute;
+
+import dev.ordeal.checker.Expectations;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.virtual.world.Event;
+import dev.ordeal.workloads.sim.Coverage;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The result of a run that has left no record.
+///
+/// @param strikes those that struck; in the simulator, with their actual times and nodes
+/// @param simulatedNanos the duration of the run on the cluster's clock
+/// @param cut why the run did not reach its end; null if it did. The judgement then covers the part that it ran
+public record Outcome(
+        RunRecord record,
+        Judgement judgement,
+        List<Strike> strikes,
+        Coverage coverage,
+        long simulatedNanos,
+        Trace trace,
+        @Nullable Cut cut) {
+    /// No simulated run of usual length is so long, whatever its faults.
+    private static final long LONG_NANOS = 200_000_000_000L;
+
+    /// What virtual time observed of the programs.
+    ///
+    /// @param expected the "sometimes" assertions, and whether each one held
+    /// @param usedFiles the paths that the programs started or read
+    public record Trace(List<Event> events, Map<String, Boolean> expected, List<String> usedFiles) {
+        static final Trace NONE = new Trace(List.of(), Map.of(), List.of());
+    }
+
+    public record Cut(Cause cause, String reason) {
+        static final Cut CANCELLED = new Cut(Cause.CANCELLED, "the run was cancelled");
+    }
+
+    public enum Cause {
+        /// The run was healthy when it was cancelled.
+        CANCELLED,
+        /// It exceeded its limit of CPU time.
+        OVER_LIMIT,
+        /// A node did not start.
+        NOT_STARTED,
+        /// All nodes started, but the cluster never answered.
+        UNANSWERED,
+        /// Ordeal or its environment failed.
+        FAILED
+    }
+
+    /// The outcome of a run that has left nothing to judge.
+    public static Outcome empty(Cut cut) {
+        return new Outcome(
+                new RunRecord(Histories.empty(), List.of(), List.of(), Expectations.none()),
+                new Judgement(
+                        List.of(
+                                new Finding(
+                                        "record", new Verdict.Undecided(cut.reason), Map.of()))),
+                List.of(),
+                new Coverage(),
+                0,
+                Trace.NONE,
+                cut);
+    }
+
+    public History history() {
+        return record.history();
+    }
+
+    public boolean wasCutBy(Cause cause) {
+        return cut != null && cut.cause == cause;
+    }
+
+    /// The events to add to those of many runs. A run that is a hundred times as long as others has none: it would decide the sum
+    /// alone.
+    public Coverage inSwarm() {
+        return simulatedNanos > LONG_NANOS ? new Coverage() : coverage;
+    }
+
+    /// The verdict without the check of assumptions. That check would reject runs that test too little, but in a swarm only
+    /// the sum of all runs must test enough.
+    public Verdict verdict() {
+        Stream<Finding> promises = judgement.findings().stream().filter(Finding::isAboutAPromise);
+        return Verdict.worst(promises.map(Finding::verdict).toList());
+    }
+}

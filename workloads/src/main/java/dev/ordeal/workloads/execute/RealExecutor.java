@@ -1,0 +1,85 @@
+package dev.ordeal.workloads.execute;
+
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.RecordDigests;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.Runner;
+import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.sim.Coverage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Runs plans in real time: on processes, in network namespaces or containers, or on attached nodes.
+record RealExecutor(Cancellation cancellation) implements Executor {
+    /// Real nodes need directories, so the run has a temporary record.
+    @Override
+    public Outcome run(Scenario plan) {
+        try {
+            Path results = Files.createTempDirectory("ordeal-try");
+            try {
+                Session session =
+                        Session.begin(plan, results)
+                                .ofSearch()
+                                .unlisted()
+                                .adapting(LiveClusters::requireFaults);
+                Judgement judgement = record(session).judgement();
+                RunRecord record = JudgedRun.record(session.directory());
+                return new Outcome(
+                        record,
+                        judgement,
+                        plan.plan().strikes(),
+                        Coverage.of(record.history()),
+                        record.history().endNanos(),
+                        Outcome.Trace.NONE,
+                        cancellation.isCancelled() ? Outcome.Cut.CANCELLED : null);
+            } finally {
+                Folders.delete(results);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public JudgedRun record(Session session) {
+        return session.complete(() -> {
+            EventLoop loop = new EventLoop();
+            long originNanos = loop.nanos();
+            session.writeFacts(originNanos);
+            try (Cluster cluster = session.createCluster(loop)) {
+                session.drive(
+                        cluster,
+                        loop,
+                        originNanos,
+                        runner -> startAndRun(session, runner, loop, originNanos));
+            }
+            RecordDigests.write(session.directory());
+            return session.judge(cancellation);
+        });
+    }
+
+    private void startAndRun(Session session, Runner runner, EventLoop loop, long originNanos) {
+        Cancellation.Registration interrupt =
+                cancellation.onCancel(() -> loop.after(0, runner::interrupt));
+        try (interrupt) {
+            loop.runUntil(runner.start());
+            // Only now the system is certainly downloaded and knows its version, on which its
+            // reservations depend.
+            session.writeFacts(originNanos);
+            session.directory().publish();
+            loop.runUntil(runner.run());
+        }
+    }
+
+    @Override
+    public boolean isDeterministic() {
+        return false;
+    }
+}

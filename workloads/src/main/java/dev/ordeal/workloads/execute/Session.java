@@ -1,0 +1,327 @@
+package dev.ordeal.workloads.execute;
+
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.history.HistoryLog;
+import dev.ordeal.checker.history.HistoryWriter;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.Drive;
+import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.RecordDigests;
+import dev.ordeal.results.record.RecordException;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.site.ResultsSite;
+import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.Runner;
+import dev.ordeal.workloads.session.CheckPrograms;
+import dev.ordeal.workloads.session.Failure;
+import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.RunOrigin;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/// The folder and the options of one recorded run. An [Executor] runs it.
+///
+/// Use a session once, in one thread.
+public final class Session {
+
+    /// The judge's time after an interrupt.
+    private static final Bounds HASTY =
+            Bounds.defaults()
+                    .withTime(Duration.ofSeconds(2))
+                    .withExplainTime(Duration.ofSeconds(1));
+
+    private Scenario scenario;
+    private final OffsetDateTime at;
+    private final RunDirectory directory;
+    private String repeat;
+    Consumer<String> notes = note -> {};
+    Consumer<String> progress = line -> {};
+    boolean isOfSearch;
+    private Adaptation adaptation = (plan, cluster) -> plan;
+    private Watcher watcher = (time, runner) -> () -> {};
+    private boolean isAdapted;
+    private boolean listsItself = true;
+
+    /// The system whose nodes run; null: they are simulated, or do not run yet.
+    private volatile @Nullable TestedSystem system;
+
+    /// Null: nobody debugs the run.
+    SimulatedJvm.@Nullable Debugging debugging;
+
+    public interface Adaptation {
+        /// Returns the part of the scenario that the cluster can carry out. Called before any node starts. If it throws, there is
+        /// no run and no record.
+        Scenario to(Scenario scenario, Cluster cluster);
+    }
+
+    public interface Watcher {
+
+        /// Begins to watch a run, and returns how to end that.
+        Runnable watch(Drive time, Runner runner);
+    }
+
+    private Session(Scenario scenario, OffsetDateTime at, RunDirectory directory) {
+        this.scenario = scenario;
+        this.at = at;
+        this.directory = directory;
+        this.repeat = Program.command("replay", directory.plan());
+    }
+
+    /// Creates the folder of a new run, named after its scenario.
+    public static Session begin(Scenario scenario, Path results) {
+        return begin(scenario, results, scenario.spec().title());
+    }
+
+    /// Creates the folder of a new run.
+    ///
+    /// @param title the end of the folder's name, after the time
+    public static Session begin(Scenario scenario, Path results, String title) {
+        OffsetDateTime now =
+                OffsetDateTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS);
+        RunDirectory directory = RunDirectory.create(results, now.toLocalDateTime(), title);
+        return new Session(scenario, now, directory);
+    }
+
+    /// Names this command line in the record, for repeating the run.
+    public Session repeatedBy(String command) {
+        repeat = command;
+        return this;
+    }
+
+    public Session adapting(Adaptation toCluster) {
+        adaptation = toCluster;
+        return this;
+    }
+
+    public Session watchedBy(Watcher ofRunner) {
+        watcher = ofRunner;
+        return this;
+    }
+
+    /// Gives sentences about the cluster to `reader`, on any thread.
+    public Session withNotes(Consumer<String> reader) {
+        notes = reader;
+        return this;
+    }
+
+    /// Gives `reader` the progress of a run in virtual time, a line each second, on any thread. Other runs have a [Watcher].
+    public Session withProgress(Consumer<String> reader) {
+        progress = reader;
+        return this;
+    }
+
+    /// Makes this run one of a search with several seeds: it may lack some of the kinds of faults. Whoever searches asks for each
+    /// kind once, over all runs.
+    public Session ofSearch() {
+        isOfSearch = true;
+        return this;
+    }
+
+    /// Leaves the site of all runs to the caller. It takes longer with each run, so whoever makes many writes it less often.
+    public Session unlisted() {
+        listsItself = false;
+        return this;
+    }
+
+    /// Lets a debugger into the JVM in which the nodes run in virtual time.
+    ///
+    /// @param atNanos the time at which all threads stop and wait for it
+    public Session debuggedAt(int port, long atNanos) {
+        Runnable waits =
+                () ->
+                        notes.accept(
+                                String.format(
+                                        Locale.ROOT,
+                                        "at %.3f s, all threads stand still: attach a debugger to"
+                                                + " localhost:%s",
+                                        atNanos / 1e9,
+                                        port));
+        debugging = new SimulatedJvm.Debugging(port, atNanos, waits);
+        return this;
+    }
+
+    public RunDirectory directory() {
+        return directory;
+    }
+
+    /// The plan; once the cluster exists, the part of it that the cluster can run.
+    Scenario plan() {
+        return scenario;
+    }
+
+    /// Runs `recording`, and lists the run on the site. If it fails, the record gets the reason, or is deleted if no node was started.
+    JudgedRun complete(Supplier<JudgedRun> recording) {
+        try {
+            JudgedRun judged = recording.get();
+            listRun();
+            return judged;
+        } catch (RuntimeException e) {
+            if (isAdapted) {
+                LoggerFactory.getLogger(Session.class).error("the run failed", e);
+                RecordDigests.failed(directory, Failure.inOneLine(e));
+                listRun();
+            } else {
+                directory.delete();
+            }
+            throw e;
+        }
+    }
+
+    /// Stores the part of the plan that the cluster can run. The record must expect only the faults that it can inject.
+    void adaptTo(Cluster cluster, long originNanos) {
+        scenario = adaptation.to(scenario, cluster);
+        isAdapted = true;
+        writeFacts(originNanos);
+        Folders.write(directory.plan(), PlanJson.write(scenario));
+        CheckPrograms.write(directory, scenario.spec().checkPrograms());
+        RunOrigin.write(directory.path(), scenario.spec());
+    }
+
+    /// Hands `driver` a runner that writes the history of this record.
+    void drive(Cluster cluster, Drive time, long originNanos, Consumer<Runner> driver) {
+        try (HistoryWriter history = new HistoryWriter(directory.history())) {
+            adaptTo(cluster, originNanos);
+            Runner runner = runner(scenario, cluster, history, originNanos);
+            Runnable endOfWatching = watcher.watch(time, runner);
+            try {
+                driver.accept(runner);
+            } finally {
+                endOfWatching.run();
+                runner.close();
+            }
+        }
+    }
+
+    static Runner runner(Scenario plan, Cluster cluster, HistoryLog history, long originNanos) {
+        Runner runner =
+                new Runner(
+                        plan.spec(),
+                        plan.plan(),
+                        cluster,
+                        history,
+                        originNanos,
+                        plan.rules().startTimeout());
+        if (plan.spec().stopOnViolation()) {
+            runner.stopAtViolationOf(plan.checks());
+        }
+        return runner;
+    }
+
+    /// Judges the record. After a cancellation it takes seconds, so that a large record may be undecided; `check` judges it again.
+    JudgedRun judge(Cancellation cancellation) {
+        if (cancellation.isCancelled()) {
+            return JudgedRun.run(directory, null, new Judge(), HASTY);
+        }
+        Cancellation.Registration stop = cancellation.onCancel(Thread.currentThread()::interrupt);
+        try (stop) {
+            return JudgedRun.run(directory, null, new Judge(), Bounds.defaults());
+        }
+    }
+
+    void writeFacts(long originNanos) {
+        writeFacts(originNanos, List.of());
+    }
+
+    void writeFacts(long originNanos, List<String> moreNotes) {
+        List<String> sentences = new ArrayList<>(reservations(scenario.spec()));
+        sentences.addAll(moreNotes);
+        RunFacts facts = facts(scenario, originNanos, at, repeat, sentences);
+        directory.write(isOfSearch ? facts.inSearch() : facts);
+    }
+
+    /// Adds the run to the site of all runs. The next run repairs what goes wrong here, so this run does not fail.
+    private void listRun() {
+        if (!listsItself) {
+            return;
+        }
+        try {
+            ResultsSite.update(List.of(directory));
+        } catch (RecordException e) {
+            LoggerFactory.getLogger(Session.class).warn("the site of all runs is out of date", e);
+        }
+    }
+
+    Cluster createCluster(EventLoop loop) {
+        ClusterSpec spec = clusterSpec();
+        system = spec.system();
+        return LiveClusters.create(scenario.spec().cluster(), spec, loop);
+    }
+
+    /// What the start waits for, if not for the nodes.
+    public Optional<String> waitsFor() {
+        TestedSystem started = system;
+        return started == null ? Optional.empty() : started.waitsFor();
+    }
+
+    ClusterSpec clusterSpec() {
+        return LiveClusters.spec(scenario, directory.nodes()).withNotes(notes);
+    }
+
+    /// The specification of a run, as the judge and the reports read it.
+    static RunFacts facts(
+            Scenario scenario,
+            long originNanos,
+            OffsetDateTime at,
+            String repeat,
+            List<String> reservations) {
+        RunSpec spec = scenario.spec();
+        return new RunFacts(
+                spec.workload().name(),
+                spec.systemName(),
+                spec.cluster().toString(),
+                spec.nodes(),
+                spec.clients(),
+                spec.rate(),
+                spec.time().toNanos(),
+                spec.timeout().toNanos(),
+                spec.keys(),
+                spec.faults().stream().map(Fault::text).toList(),
+                spec.seed(),
+                spec.bug(),
+                spec.fsync(),
+                spec.stopOnViolation(),
+                scenario.checks(),
+                originNanos,
+                at.toString(),
+                repeat,
+                reservations);
+    }
+
+    /// What the maintainers of the system do not promise under these faults.
+    private static List<String> reservations(RunSpec spec) {
+        Optional<TestedSystem> system =
+                spec.cluster() == ClusterKind.SIM
+                        ? Optional.empty()
+                        : Systems.named(spec.system()).map(spec.cluster()::running);
+        List<String> all = new ArrayList<>();
+        system.flatMap(TestedSystem::reservation).ifPresent(all::add);
+        if (spec.needs(Control.POWER)) {
+            system.flatMap(TestedSystem::lateSync).ifPresent(all::add);
+        }
+        return all;
+    }
+}

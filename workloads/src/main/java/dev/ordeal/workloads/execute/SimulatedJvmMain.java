@@ -1,0 +1,127 @@
+package dev.ordeal.workloads.execute;
+
+import dev.ordeal.virtual.agent.ChildJvm;
+import dev.ordeal.virtual.agent.Debugger;
+import dev.ordeal.virtual.agent.KeptClasses;
+import dev.ordeal.virtual.agent.Simulation;
+import dev.ordeal.virtual.agent.Uncontrolled;
+import dev.ordeal.virtual.agent.VirtualNode;
+import dev.ordeal.virtual.kernel.LinuxProgram;
+import dev.ordeal.virtual.kernel.Requirements;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/// The main program of a [SimulatedJvm]. It reads requests, a line for each run, until its standard input ends.
+final class SimulatedJvmMain {
+    /// Longer than any run takes, unless something in it waits for ever.
+    private static final Duration LONGEST = Duration.ofDays(2);
+
+    /// To load and compile these anew would take a seventh of a short run.
+    private static final List<String> JSON =
+            List.of(
+                    "com.fasterxml.jackson.annotation",
+                    "com.fasterxml.jackson.core",
+                    "com.fasterxml.jackson.databind");
+
+    /// What these keep in static fields is constant, a cache, or a [ProcessLocal][dev.ordeal.nemesis.jvm.ProcessLocal]. Nobody knows that of
+    /// plugins and of the libraries of clients.
+    private static final List<String> STATELESS =
+            List.of(
+                    "dev.ordeal.checker",
+                    "dev.ordeal.nemesis",
+                    "dev.ordeal.node",
+                    "dev.ordeal.results",
+                    "dev.ordeal.systems",
+                    "dev.ordeal.workloads",
+                    "ch.qos.logback",
+                    "org.jgrapht",
+                    "org.jspecify",
+                    "org.slf4j",
+                    "org.snakeyaml");
+
+    public static void main(String[] arguments) throws InterruptedException, IOException {
+        PrintStream answers = System.out;
+        PrintStream log = System.err;
+        if (Requirements.whyNot().isEmpty()) {
+            LinuxProgram.begins();
+        }
+        LinkedBlockingQueue<String> requests = new LinkedBlockingQueue<>();
+        Thread.ofPlatform().daemon().name("requests").start(() -> read(requests));
+        KeptClasses classes = new KeptClasses(STATELESS);
+        while (true) {
+            // The seed, the kind of run, when a debugger is let in (-1: never), and the file for
+            // the steps, if there is one.
+            String[] request = requests.take().split(" ", 4);
+            Simulation simulation = new Simulation(Long.parseLong(request[0]));
+            if (!request[3].isEmpty()) {
+                simulation.world.recordSteps(Path.of(request[3]));
+            }
+            if (request[1].equals(SimulatedJvm.TRY)) {
+                simulation.world.net.traffic.neverRecord();
+                simulation.world.events.record();
+            }
+            long debuggedAt = Long.parseLong(request[2]);
+            if (debuggedAt >= 0) {
+                var unused =
+                        simulation.world.after(
+                                debuggedAt,
+                                () -> {
+                                    answers.println(SimulatedJvm.WAITS);
+                                    answers.flush();
+                                    Debugger.await();
+                                });
+            }
+            VirtualNode ordeal = simulation.node("ordeal");
+            ordeal.surroundings.output(
+                    line -> (line.startsWith(InsideRun.PROGRESS) ? answers : log).println(line),
+                    log::println);
+            ordeal.shares(JSON);
+            ordeal.reuse(classes);
+            ordeal.makeObserver();
+            ordeal.main(ChildJvm.classPath(), InsideRun.class.getName());
+            try {
+                simulation.run(LONGEST.toNanos());
+            } catch (Uncontrolled e) {
+                // Its threads cannot be ended.
+                log.println(e.getMessage());
+                Runtime.getRuntime().halt(1);
+            }
+            if (request[1].equals(SimulatedJvm.TRY)) {
+                EventFile.write(
+                        simulation.world.events.recorded(),
+                        InsideRun.FOLDER.resolve(EventFile.NAME));
+            }
+            answers.printf(
+                    Locale.ROOT,
+                    "over %016x %s %s%n",
+                    simulation.world.trace(),
+                    simulation.world.nanos(),
+                    classes.areKept());
+            answers.flush();
+            if (!classes.areKept()) {
+                System.gc(); // The JVM would take more memory before it unloads classes.
+            }
+        }
+    }
+
+    /// Ends the process with its parent, even in the middle of a run.
+    private static void read(LinkedBlockingQueue<String> requests) {
+        try (BufferedReader in =
+                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                requests.add(line);
+            }
+        } catch (IOException e) {
+            // The parent is gone.
+        }
+        Runtime.getRuntime().halt(0);
+    }
+}

@@ -1,0 +1,140 @@
+package dev.ordeal.workloads.execute;
+
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.CheckProgram;
+import dev.ordeal.results.record.RecordDigests;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.CheckPrograms;
+import dev.ordeal.workloads.session.Failure;
+import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.RunInputs;
+import dev.ordeal.workloads.sim.Coverage;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Runs unmodified programs in virtual time, in a pool of [child JVMs][SimulatedJvm].
+record VirtualExecutor(Cancellation cancellation) implements Executor {
+    /// A finding is explained again, for its report.
+    private static final Bounds BOUNDS = Bounds.defaults().withExplainTime(Duration.ofSeconds(1));
+
+    @Override
+    public Outcome run(Scenario plan) {
+        SimulatedJvm jvm = SimulatedJvm.idleOrNew(LiveClusters.options(plan));
+        try {
+            Outcome.Cut cut = attempt(jvm, plan).orElse(null);
+            boolean hasHistory =
+                    cut == null
+                            || switch (cut.cause()) {
+                                case NOT_STARTED, UNANSWERED -> false;
+                                case CANCELLED, OVER_LIMIT, FAILED -> hasBegunLoad(jvm.lastTry());
+                            };
+            return hasHistory
+                    ? judge(jvm.lastTry(), plan, cut)
+                    : Outcome.empty(Objects.requireNonNull(cut));
+        } finally {
+            jvm.release();
+        }
+    }
+
+    @Override
+    public JudgedRun record(Session session) {
+        return session.complete(new VirtualRecording(session, cancellation)::run);
+    }
+
+    @Override
+    public boolean isDeterministic() {
+        return true;
+    }
+
+    /// @return empty if the run has reached its end
+    private Optional<Outcome.Cut> attempt(SimulatedJvm jvm, Scenario plan) {
+        CpuLimit limit = CpuLimit.watch(jvm, plan);
+        Cancellation.Registration stop = cancellation.onCancel(limit::stopIfHealthy);
+        try (limit;
+                stop) {
+            jvm.attempt(plan);
+            limit.countAsHealthy();
+            return Optional.empty();
+        } catch (ClusterException e) {
+            if (jvm.awaitExitIfKilled()) {
+                return Optional.of(
+                        limit.whyExceeded()
+                                .map(why -> new Outcome.Cut(Outcome.Cause.OVER_LIMIT, why))
+                                .orElse(Outcome.Cut.CANCELLED));
+            }
+            return Optional.of(new Outcome.Cut(causeOf(e, jvm), Failure.inOneLine(e)));
+        }
+    }
+
+    private static Outcome.Cause causeOf(ClusterException failure, SimulatedJvm jvm) {
+        if (!jvm.isInStep() || hasBegunLoad(jvm.lastTry())) {
+            jvm.kill(); // The next try must not inherit what is wrong with this JVM.
+            return Outcome.Cause.FAILED;
+        }
+        return Failure.isUnanswered(failure) ? Outcome.Cause.UNANSWERED : Outcome.Cause.NOT_STARTED;
+    }
+
+    private static boolean hasBegunLoad(RunDirectory run) {
+        return run.history().toFile().length() > 0
+                && Histories.readWritten(run.history())
+                        .nemesis(NemesisEvent.PhaseEntered.class)
+                        .anyMatch(entered -> entered.phase() == RunPhase.LOAD);
+    }
+
+    private static Outcome judge(RunDirectory directory, Scenario plan, Outcome.@Nullable Cut cut) {
+        List<CheckProgram> programs = plan.spec().checkPrograms();
+        // A user's check may take the missing final reads of a cut history for a loss.
+        Scenario judged =
+                cut == null
+                        ? plan
+                        : plan.ignoring(programs.stream().map(CheckProgram::name).toList());
+        directory.write(
+                Session.facts(judged, 0, OffsetDateTime.now(ZoneId.systemDefault()), "", List.of())
+                        .inSearch());
+        CheckPrograms.write(directory, programs);
+        RecordDigests.write(directory);
+        RunRecord record = JudgedRun.record(directory);
+        History history = record.history();
+
+        Set<Integer> struck =
+                history.nemesis(NemesisEvent.FaultInjected.class)
+                        .map(event -> event.fault().id())
+                        .collect(Collectors.toSet());
+        List<Strike> strikes =
+                plan.plan().strikes().stream()
+                        .filter(strike -> strike.trigger() == null || struck.contains(strike.id()))
+                        .toList();
+        Outcome.Trace trace =
+                cut == null
+                        ? new Outcome.Trace(
+                                EventFile.read(directory.path().resolve(EventFile.NAME)),
+                                directory.expected(),
+                                RunInputs.takeUsedFiles(directory))
+                        : Outcome.Trace.NONE;
+        return new Outcome(
+                record,
+                new Judge().judge(record, BOUNDS),
+                strikes,
+                Coverage.of(history),
+                history.endNanos(),
+                trace,
+                cut);
+    }
+}

@@ -1,0 +1,175 @@
+package dev.ordeal.workloads.execute;
+
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.jvm.ChangedFiles;
+import dev.ordeal.nemesis.jvm.FileNotes;
+import dev.ordeal.nemesis.jvm.LinuxCluster;
+import dev.ordeal.nemesis.jvm.OutsideNames;
+import dev.ordeal.results.record.RecordDigests;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.RunInputs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Records one run in virtual time, and confirms a violation by repeating the run in a new process.
+final class VirtualRecording {
+    private static final String NOT_REPEATED =
+            "this violation was not yet repeated in a new process. To confirm it: ";
+
+    private final Session session;
+    private final RunDirectory directory;
+    private final Cancellation cancellation;
+
+    VirtualRecording(Session session, Cancellation cancellation) {
+        this.session = session;
+        this.directory = session.directory();
+        this.cancellation = cancellation;
+    }
+
+    JudgedRun run() {
+        if (session.plan().spec().cluster() != ClusterKind.JVM) {
+            LinuxCluster.requireMachine(); // Before there is a record: no seed is to blame.
+        }
+        session.writeFacts(0);
+        try (Cluster neverStarted = session.createCluster(new EventLoop())) {
+            session.adaptTo(neverStarted, 0);
+        }
+        directory.publish();
+        SimulatedJvm.Debugging debugging = session.debugging;
+        RepeatedRun run =
+                runIn(
+                        debugging == null
+                                ? SimulatedJvm.idleOrNew(options())
+                                : SimulatedJvm.start(options(), debugging));
+        return confirmed(run, judge());
+    }
+
+    /// @return null if the run was cancelled or exceeded its limit, so that its record is cut
+    private @Nullable RepeatedRun runIn(SimulatedJvm jvm) {
+        Scenario plan = session.plan();
+        boolean isNew = jvm.isNew();
+        if (session.debugging == null) {
+            jvm.reportTo(session.progress);
+        }
+        // A single run has no limit: its user sees the progress, and may have attached a debugger.
+        CpuLimit limit = session.isOfSearch ? CpuLimit.watch(jvm, plan) : null;
+        Cancellation.Registration stop = cancellation.onCancel(jvm::kill);
+        SimulatedJvm.Result result;
+        try (limit;
+                stop) {
+            result = jvm.run(plan, directory, null);
+        } catch (ClusterException e) {
+            if (jvm.awaitExitIfKilled()) {
+                Optional<String> why = Optional.ofNullable(limit).flatMap(CpuLimit::whyExceeded);
+                if (!jvm.cut(directory)) {
+                    throw new ClusterException(
+                            why.orElse("interrupted before the first node had started"), e);
+                }
+                why.ifPresent(session.notes);
+                writeNotes(why.stream().toList());
+                return null;
+            }
+            jvm.close();
+            if (isNew) {
+                throw e;
+            }
+            return runIn(SimulatedJvm.start(options()));
+        }
+        jvm.release();
+        RunInputs.write(directory, plan);
+        writeNotes(List.of());
+        return new RepeatedRun(plan, result, isNew);
+    }
+
+    /// A violation counts only if the same seed gives it again: otherwise something decided that no seed does. Until then its record
+    /// says so, however this process ends.
+    private JudgedRun confirmed(@Nullable RepeatedRun run, JudgedRun judged) {
+        if (judged.judgement().violated().isEmpty()) {
+            return judged;
+        }
+        JudgedRun unrepeated =
+                noted(judged, List.of(NOT_REPEATED + Program.command("replay", directory.plan())));
+        if (run == null || cancellation.isCancelled()) {
+            return unrepeated;
+        }
+        session.notes.accept(
+                "seed %s: found, repeating it: %s"
+                        .formatted(
+                                session.plan().spec().seed(),
+                                Printable.line(judged.judgement().verdict().sentence())));
+
+        Optional<String> difference;
+        try {
+            difference = run.difference(directory, this::newJvm);
+        } catch (ClusterException e) {
+            if (cancellation.isCancelled()) {
+                return unrepeated;
+            }
+            throw e;
+        }
+        if (difference.isEmpty()) {
+            Executor variants = new VirtualExecutor(cancellation);
+            return noted(
+                    judged,
+                    DiskNotes.ofViolation(
+                            session.plan(),
+                            directory,
+                            variant -> variants.run(variant).judgement().verdict()));
+        }
+
+        writeNotes(List.of());
+        if (!run.isInNewJvm() && !cancellation.isCancelled()) {
+            // Earlier runs in the JVM decided, which no seed repeats: a run in a new one may.
+            RepeatedRun second = runIn(SimulatedJvm.start(options()));
+            JudgedRun again = judge();
+            if (!again.judgement().violated().isEmpty()) {
+                return confirmed(second, again);
+            }
+        }
+        RepeatedRun.setAside(directory, difference.get());
+        return session.judge(cancellation);
+    }
+
+    private JudgedRun judge() {
+        RecordDigests.write(directory);
+        return session.judge(cancellation);
+    }
+
+    private JudgedRun noted(JudgedRun judged, List<String> sentences) {
+        writeNotes(sentences);
+        RecordDigests.write(directory);
+        return judged.reportedAgain(directory);
+    }
+
+    /// Gives the record its usual notes, and these.
+    private void writeNotes(List<String> more) {
+        List<String> sentences = new ArrayList<>();
+        DiskNotes.kind(session.plan()).ifPresent(sentences::add);
+        OutsideNames.sentence(directory.nodes()).ifPresent(sentences::add);
+        ChangedFiles.sentence(directory.nodes()).ifPresent(sentences::add);
+        sentences.addAll(FileNotes.sentences(directory.nodes()));
+        sentences.addAll(more);
+        session.writeFacts(0, sentences);
+    }
+
+    private SimulatedJvm newJvm() {
+        SimulatedJvm jvm = SimulatedJvm.start(options());
+        jvm.reportTo(line -> session.progress.accept("again " + line));
+        cancellation.onCancel(jvm::kill);
+        return jvm;
+    }
+
+    private List<String> options() {
+        return LiveClusters.options(session.plan().spec().cluster(), session.clusterSpec());
+    }
+}

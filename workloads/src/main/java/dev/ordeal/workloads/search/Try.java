@@ -1,0 +1,75 @@
+package dev.ordeal.workloads.search;
+
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.session.Failure;
+import java.util.List;
+import java.util.Optional;
+
+/// One run of a search.
+public record Try(Scenario plan, Outcome outcome) {
+    /// If only these checks are undecided, the faults have let too few operations through. That hides no violation.
+    private static final List<String> CHECKS_OF_LOAD = List.of("assumptions", "test commands");
+
+    /// Runs a plan, and runs it once more if it fails, since the cause may be ours or the machine's.
+    ///
+    /// @throws IllegalStateException if the simulator fails, which is a bug in Ordeal or in the simulated system
+    public static Try of(Scenario plan, Executor executor) {
+        Try first = once(plan, executor);
+        if (first.result() != ExitCode.FAILED || first.outcome.wasCutBy(Outcome.Cause.UNANSWERED)) {
+            return first;
+        }
+        Try second = once(plan, executor);
+        return second.wasCancelled() && second.result() != ExitCode.VIOLATED ? first : second;
+    }
+
+    private static Try once(Scenario plan, Executor executor) {
+        try {
+            return new Try(plan, executor.run(plan));
+        } catch (RuntimeException e) {
+            if (plan.spec().cluster() == ClusterKind.SIM) {
+                throw new IllegalStateException("seed " + plan.spec().seed() + ": " + e, e);
+            }
+            return new Try(
+                    plan,
+                    Outcome.empty(new Outcome.Cut(Outcome.Cause.FAILED, Failure.inOneLine(e))));
+        }
+    }
+
+    /// A violation counts even if the run did not reach its end.
+    public ExitCode result() {
+        ExitCode judged = ExitCode.of(outcome.judgement().verdict());
+        if (outcome.cut() == null || judged == ExitCode.VIOLATED) {
+            return judged;
+        }
+        return switch (outcome.cut().cause()) {
+            case CANCELLED, OVER_LIMIT -> ExitCode.UNDECIDED;
+            case NOT_STARTED, UNANSWERED, FAILED -> ExitCode.FAILED;
+        };
+    }
+
+    /// Whether the search ended while this try was still running, and healthy.
+    public boolean wasCancelled() {
+        return outcome.wasCutBy(Outcome.Cause.CANCELLED);
+    }
+
+    /// Why this try may hide a violation. No search that has such a try is valid.
+    public Optional<String> doubt() {
+        if (outcome.cut() != null && !wasCancelled()) {
+            return Optional.of(outcome.cut().reason());
+        }
+        return outcome.judgement().findings().stream()
+                .filter(finding -> finding.verdict() instanceof Verdict.Undecided)
+                // Of the checks of a cancelled run, only that of the logs does not need its end.
+                .filter(finding ->
+                        wasCancelled()
+                                ? finding.check().equals("nodes")
+                                : !CHECKS_OF_LOAD.contains(finding.check()))
+                .map(finding -> finding.verdict().sentence())
+                .findFirst();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.ordeal.workloads.search.guided;
+
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Try;
+import dev.ordeal.workloads.triage.BugId;
+import java.io.Serializable;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a worker sends back for a try of the guided search.
+///
+/// @param bugs of the unshrunk plan; empty unless it is violated
+/// @param cut why the run did not reach its end; null if it did
+/// @param usedFiles the paths that its programs started or read
+record TryResult(
+        Observation observation,
+        List<BugId> bugs,
+        Outcome.@Nullable Cause cut,
+        List<String> usedFiles)
+        implements Serializable {
+    static TryResult of(Scenario plan, Executor executor) {
+        Try done = Try.of(plan, executor);
+        Outcome outcome = done.outcome();
+        Observation seen = Observation.of(done);
+        return new TryResult(
+                outcome.wasCutBy(Outcome.Cause.UNANSWERED) && mayBeTooSlow(plan)
+                        ? seen.excused(Observation.TOO_SLOW)
+                        : seen,
+                BugId.allIn(plan, outcome.judgement()),
+                outcome.cut() == null ? null : outcome.cut().cause(),
+                outcome.trace().usedFiles());
+    }
+
+    boolean didNotStart() {
+        return cut == Outcome.Cause.NOT_STARTED || cut == Outcome.Cause.UNANSWERED;
+    }
+
+    /// Whether its machines are drawn, and no fault can have kept it from starting.
+    private static boolean mayBeTooSlow(Scenario plan) {
+        return plan.timing() != null
+                && !plan.timing().equals(Timing.CALM)
+                && plan.plan().strikes().stream()
+                        .map(Strike::trigger)
+                        .noneMatch(trigger -> trigger != null && trigger.inStart());
+    }
+}

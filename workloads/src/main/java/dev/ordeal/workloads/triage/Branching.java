@@ -1,0 +1,156 @@
+package dev.ordeal.workloads.triage;
+
+import static dev.ordeal.checker.history.Outcome.OK;
+
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.results.record.Inevitability;
+import dev.ordeal.virtual.world.Event;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Search;
+import dev.ordeal.workloads.search.coverage.Features;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds when a violation became inevitable. From several moments the run goes on a few times, with other randomness and without new
+/// strikes. The interval in which the share of bad runs rises most is halved again and again.
+///
+/// @param shrunk its plan has a timing
+record Branching(Shrunk shrunk, Cancellation deadline) {
+    private static final int BRANCHES = 4;
+    private static final int HALVINGS = 7;
+    private static final int MOST_EVENTS = 60;
+
+    /// When the violation of a run was evident.
+    static long evidenceNanos(Shrunk violated) {
+        History history = violated.outcome().history();
+        long ofClients =
+                violated.violation().evidence().stream()
+                        .flatMap(evidence -> evidence.operations().stream())
+                        .mapToLong(i ->
+                                history.outcome(i) == OK
+                                        ? history.returnedNanos(i)
+                                        : history.invokedNanos(i))
+                        .max()
+                        .orElse(-1);
+        return ofClients >= 0
+                ? ofClients
+                : history.nemesis(NemesisEvent.NodeFailed.class)
+                        .filter(failure -> failure.excuse().isEmpty())
+                        .mapToLong(NemesisEvent::timeNanos)
+                        .findFirst()
+                        .orElse(history.endNanos());
+    }
+
+    /// Empty if there was no time for two moments.
+    Optional<Inevitability> find() throws InterruptedException {
+        List<Inevitability.Moment> moments =
+                new ArrayList<>(List.of(measure(0), measure(evidenceNanos(shrunk))));
+        if (deadline.isCancelled()) {
+            return Optional.empty();
+        }
+        for (int i = 0; i < HALVINGS; i++) {
+            int jump = Inevitability.jump(moments);
+            if (moments.get(jump).bad() <= moments.get(jump - 1).bad()) {
+                break;
+            }
+            Inevitability.Moment middle =
+                    measure((moments.get(jump - 1).atNanos() + moments.get(jump).atNanos()) / 2);
+            if (deadline.isCancelled()) {
+                break;
+            }
+            moments.add(jump, middle);
+        }
+        int jump = Inevitability.jump(moments);
+        return Optional.of(
+                new Inevitability(
+                        moments,
+                        between(moments.get(jump - 1).atNanos(), moments.get(jump).atNanos())));
+    }
+
+    /// The plan with only those strikes that had come at a time of its run.
+    static Scenario struckBy(long atNanos, Scenario plan, Outcome run) {
+        long loadNanos = Features.phaseNanos(run.history(), RunPhase.LOAD);
+        Set<Integer> struck =
+                run.history()
+                        .nemesis(NemesisEvent.FaultInjected.class)
+                        .filter(event -> event.timeNanos() <= atNanos)
+                        .map(event -> event.fault().id())
+                        .collect(Collectors.toSet());
+        return plan.withStrikes(
+                plan.plan().strikes().stream()
+                        .filter(strike ->
+                                strike.trigger() == null
+                                        ? loadNanos + strike.atNanos() <= atNanos
+                                        : struck.contains(strike.id()))
+                        .toList());
+    }
+
+    private Inevitability.Moment measure(long atNanos) throws InterruptedException {
+        Scenario begun = struckBy(atNanos, shrunk.scenario(), shrunk.outcome());
+        Timing timing = Objects.requireNonNull(begun.timing());
+        List<Boolean> results = new ArrayList<>();
+        new Search(begun.spec().cluster(), deadline)
+                .atMost(BRANCHES)
+                .run(
+                        index -> begun.withTiming(timing.branched(atNanos, index + 1)),
+                        done ->
+                                results.add(
+                                        shrunk.violation().bug().isIn(done.outcome().judgement())));
+        return new Inevitability.Moment(atNanos, Collections.frequency(results, true), BRANCHES);
+    }
+
+    /// The faults of an interval, and its rarest events.
+    private List<Inevitability.Line> between(long fromNanos, long toNanos) {
+        Outcome run = shrunk.outcome();
+        Map<String, Long> counts =
+                run.trace().events().stream()
+                        .collect(Collectors.groupingBy(Event::kind, Collectors.counting()));
+        Stream<Inevitability.Line> faults =
+                run.history()
+                        .nemesis(NemesisEvent.FaultInjected.class)
+                        .map(struck ->
+                                new Inevitability.Line(
+                                        struck.timeNanos(),
+                                        String.join(", ", struck.nodes()),
+                                        "fault " + struck.fault().fault() + cuts(struck)));
+        Stream<Inevitability.Line> events =
+                run.trace().events().stream()
+                        .sorted(
+                                Comparator.comparingLong(
+                                        event -> counts.getOrDefault(event.kind(), 0L)))
+                        .map(event ->
+                                new Inevitability.Line(
+                                        event.nanos(),
+                                        event.machine(),
+                                        event.line().isEmpty()
+                                                ? event.kind()
+                                                : "log " + event.line()));
+        return Stream.concat(faults, events)
+                .filter(line ->
+                        line.atNanos() >= fromNanos && line.atNanos() <= toNanos + 1_000_000)
+                .limit(MOST_EVENTS)
+                .sorted(Comparator.comparingLong(Inevitability.Line::atNanos))
+                .toList();
+    }
+
+    private static String cuts(NemesisEvent.FaultInjected struck) {
+        return struck.cut().isEmpty()
+                ? ""
+                : struck.cut().stream()
+                        .map(link -> link.from() + "→" + link.to())
+                        .collect(Collectors.joining(", ", ": cuts ", ""));
+    }
+}

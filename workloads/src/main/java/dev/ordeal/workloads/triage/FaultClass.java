@@ -1,0 +1,65 @@
+package dev.ordeal.workloads.triage;
+
+import dev.ordeal.nemesis.fault.CallFault;
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.results.night.Signature;
+import dev.ordeal.workloads.plan.Scenario;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// How severe a fault is, from the mildest to the harshest. Faults of one class can often stand in for each other: a partition and a pause
+/// both depose a leader.
+public enum FaultClass {
+    NONE("no fault"),
+    /// Something is late, and nothing is lost: partitions, pauses, slow links and disks, wrong clocks.
+    DELAY("a delay"),
+    /// A process loses its memory.
+    CRASH("a crash"),
+    /// A disk loses, refuses or damages what was written.
+    LOST_WRITES("lost disk writes");
+
+    private static final Set<Control> LOSING_WRITES =
+            Set.of(
+                    Control.POWER,
+                    Control.DAMAGE_DISK,
+                    Control.FAIL_SYNC,
+                    Control.FILL_DISK,
+                    Control.REPLACE_DISK);
+
+    private final String words;
+
+    FaultClass(String words) {
+        this.words = words;
+    }
+
+    /// The class of the harshest fault in a plan.
+    public static FaultClass of(Scenario plan) {
+        return Stream.concat(
+                        plan.plan().strikes().stream().map(strike -> of(strike.fault())),
+                        plan.deliveries().stream().map(delivery -> DELAY))
+                .max(Comparator.naturalOrder())
+                .orElse(NONE);
+    }
+
+    static FaultClass of(Fault fault) {
+        if (fault == CallFault.FAIL || !Collections.disjoint(fault.needs(), LOSING_WRITES)) {
+            return LOST_WRITES;
+        }
+        if (fault.needs().contains(Control.KILL)) {
+            return CRASH;
+        }
+        return fault.needs().contains(Control.CHORE) ? NONE : DELAY;
+    }
+
+    public boolean isAtMost(FaultClass other) {
+        return compareTo(other) <= 0;
+    }
+
+    /// Part of the id of a bug, so these words must not change.
+    String needed() {
+        return Signature.NEEDS + words;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.ordeal.workloads.triage;
+
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.Scenario;
+
+/// The smallest plan that the shrinker has found.
+///
+/// @param runs how many runs that took
+public record Shrunk(Violation violation, Outcome outcome, int runs, End end) {
+    public enum End {
+        /// Nothing more can be left out.
+        MINIMAL("shrunk"),
+        /// The limit of runs was reached. The result is the same on every machine.
+        RUNS("shrunk up to the limit of runs"),
+        /// The time limit, Ctrl-C or the caller ended it. Another machine may get further.
+        STOPPED("shrunk until the time limit or an interrupt stopped it");
+
+        private final String words;
+
+        End(String words) {
+            this.words = words;
+        }
+
+        public String inWords() {
+            return words;
+        }
+    }
+
+    public Scenario scenario() {
+        return violation.plan();
+    }
+
+    public int strikes() {
+        return scenario().plan().strikes().size();
+    }
+
+    /// The number of operations of the load, without demands and final reads.
+    public int operations() {
+        return scenario().plan().arrivals().size();
+    }
+}
