@@ -59,7 +59,6 @@ record TriedAdvice(Advice advice, Verdict verdict) {
     }
 
     private String text() {
-        return "--answers %s %s (then %s)"
-                .formatted(advice.rule(), advice.condition(), verdict.label());
+        return advice.option() + " (then " + verdict.label() + ")";
     }
 }

@@ -13,6 +13,11 @@ public record Advice(String rule, String condition) {
     /// Each costs a check of the whole history.
     private static final int MAX_FIELDS = 4;
 
+    /// The option as the user types it, with its condition.
+    public String option() {
+        return "--answers " + rule + " " + condition;
+    }
+
     /// The candidates for an answer, the most likely first.
     static List<Advice> of(String f, Row row, Request request, @Nullable Object answer) {
         List<Advice> candidates =

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The table of `docs/reference/histories.md` for one operation, under the rules of the user. An answer that neither has is
@@ -188,8 +189,15 @@ public final class AnswerTable {
         return OptionalLong.of(number);
     }
 
+    /// The [#candidates] as one text, for released code.
+    public String advice(Request request, @Nullable Object answer) {
+        return candidates(request, answer).stream()
+                .map(Advice::option)
+                .collect(Collectors.joining(", or "));
+    }
+
     /// The options that could explain an unclear answer.
-    public List<Advice> advice(Request request, @Nullable Object answer) {
+    public List<Advice> candidates(Request request, @Nullable Object answer) {
         Meaning inside = new Wrapping(this, row, rules, request).open(answer);
         return Advice.of(f, row, request, inside instanceof Bare(Object bare) ? bare : answer);
     }

@@ -28,7 +28,9 @@ public interface Request {
     }
 
     /// Whether the number 5 and the text `"5"` are different values.
-    boolean hasStrictTypes();
+    default boolean hasStrictTypes() {
+        return false;
+    }
 
     /// By how much it changes a counter.
     long amount();

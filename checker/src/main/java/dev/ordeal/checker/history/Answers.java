@@ -350,7 +350,7 @@ final class Answers {
                 unclear.merge(
                         f,
                         new UnclearAnswer(
-                                sentence, table.advice(this, values.get(columns.result[i]))),
+                                sentence, table.candidates(this, values.get(columns.result[i]))),
                         UnclearAnswer::and);
                 ended(HistoryBuilder.UNKNOWN, Values.NONE, "unclear answer");
             }
