@@ -9,7 +9,8 @@
 //   -h  the name of the machine
 //   -a  an address of the machine, in hexadecimal: its 4 or 16 bytes, and one for the length of the prefix. The first is of IPv4
 //   -p  the process number after which the next ones are given
-//   -i  0: the program itself is process 1, as in a container; by default it is the child of an init that reaps orphans
+//   -i  0: the first process is the program itself, as in a container; by default it is an init that starts the program and reaps orphans
+//   -j  a process of a running container, whose processes and network the program shares, as with `docker exec`
 //   -R  the files of an image, which take the place of the real file system; the program is root there, with few capabilities
 //   -W  the same, and the program can write them
 //   -n  the process that holds the overlays (see below), in whose namespaces ROOT and the sources are
@@ -555,7 +556,7 @@ static int start(int count, char **arguments) {
   const char *host = "node", *directory = "/", *last_process = 0, *filter = "", *root = 0;
   static struct address addresses[ADDRESSES + 1]; // The list ends with an empty one.
   struct address *address = addresses;
-  long supervisor = 0, output = 2, has_init = 1;
+  long supervisor = 0, output = 2, has_init = 1, container = 0;
   const char *overlays = 0, *overlay = 0;
   long holder = 0, is_writable = 0;
   static struct bind binds[MOUNTS];
@@ -574,6 +575,7 @@ static int start(int count, char **arguments) {
         break;
       case 'p': last_process = value; break;
       case 'i': has_init = number(value); break;
+      case 'j': container = number(value); break;
       case 'd': directory = value; break;
       case 'R': root = value; break;
       case 'W': root = value; is_writable = 1; break;
@@ -600,6 +602,12 @@ static int start(int count, char **arguments) {
   long launcher = must("watch the launcher", pidfd_open, call(__NR_getpid, 0));
 
   long own = CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWIPC | CLONE_NEWUTS | CLONE_NEWNET;
+  if (container) {
+    long process = must("find the container", pidfd_open, container);
+    must("join the container", setns, process, own & ~CLONE_NEWNS);
+    must("find the container", close, process);
+    own = CLONE_NEWNS;
+  }
   long user = call(__NR_geteuid, 0), group = call(__NR_getegid, 0);
   int mapped = 0;
   long first = fork_with(own);
@@ -616,13 +624,16 @@ static int start(int count, char **arguments) {
     map_id("/proc/self/gid_map", group, group);
   }
   mounts(root, is_writable, directory, binds, bound);
-  must("name the machine", sethostname, host, length(host));
-  network(addresses);
+  if (!container) {
+    must("name the machine", sethostname, host, length(host));
+    network(addresses);
+  }
   // What programs ask sockets about their machine's interfaces, the kernel answers for the network in which a socket was made.
   must("make a socket", socket, 2 /* AF_INET */, 2 /* SOCK_DGRAM */ | O_CLOEXEC, 0);
   must_at("enter ", directory, chdir, directory);
   if (last_process) sysctl("/proc/sys/kernel/ns_last_pid", last_process);
 
+  if (root) must("name the first process", prctl, PR_SET_NAME, "init");
   if (root) must("start a session", setsid, 0);
   if (has_init) {
     long child = checked("start a process", "", "clone", fork_with(0));

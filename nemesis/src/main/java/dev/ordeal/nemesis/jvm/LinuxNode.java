@@ -73,6 +73,7 @@ final class LinuxNode extends Program {
         super.pause(on);
         for (LinuxProgram each : programs) {
             VirtualHost.simulation().world.pause(each, on);
+            each.commands().forEach(command -> VirtualHost.simulation().world.pause(command, on));
         }
     }
 

@@ -44,15 +44,15 @@ record SimulatedShell(Machine machine, Function<String, Map<String, String>> var
     private static int awaitEnd(LinuxProgram program, Duration limit) throws IOException {
         long deadline = System.nanoTime() + limit.toNanos();
         try {
-            while (!program.isOver() && System.nanoTime() < deadline) {
+            while (!program.hasExited() && System.nanoTime() < deadline) {
                 Thread.sleep(POLL_MILLIS);
             }
-            return program.isOver() ? program.exitCode() : Exit.TIMED_OUT;
+            return program.hasExited() ? program.exitCode() : Exit.TIMED_OUT;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         } finally {
-            if (!program.isDead()) {
+            if (!program.isDead() && !program.hasExited()) {
                 VirtualHost.simulation().world.crash(program);
             }
         }

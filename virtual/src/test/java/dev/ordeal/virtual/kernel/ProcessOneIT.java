@@ -84,6 +84,12 @@ final class ProcessOneIT {
     }
 
     @Test
+    void aChildCanKillTheEntryPointUnderAnInit() throws Exception {
+        assertThat(run(INIT, "(kill $$; sleep 1; echo late) & wait"))
+                .containsExactly("exit code 143");
+    }
+
+    @Test
     void s6RestartsItsServiceAndStopsIt() throws Exception {
         String script =
                 """

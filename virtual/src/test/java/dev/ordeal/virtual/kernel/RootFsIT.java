@@ -3,6 +3,7 @@ package dev.ordeal.virtual.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.virtual.kernel.host.Overlays;
+import dev.ordeal.virtual.kernel.process.ContainerOptions;
 import dev.ordeal.virtual.kernel.process.Credentials;
 import dev.ordeal.virtual.kernel.process.RootFs;
 import dev.ordeal.virtual.kernel.process.RootFs.Mount;
@@ -23,6 +24,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A program in an image. The image borrows the programs of this machine.
 @Tag("landing")
@@ -261,5 +265,57 @@ final class RootFsIT {
 
         assertThat(run("echo one >>/app/log; echo two >/proc/1/fd/2"))
                 .containsExactly("one", "two");
+    }
+
+    private LinuxProgram startContainer(boolean init, String script) throws Exception {
+        machines.container = new ContainerOptions(init, false, false);
+        LinuxProgram container = start("one", script);
+        machines.container = null;
+        machines.world.scheduler.run(Duration.ofSeconds(1).toNanos());
+        return container;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCommandSeesAndSignalsTheProcessesOfItsContainerAndEndsWithIt(boolean init)
+            throws Exception {
+        LinuxProgram container = startContainer(init, "trap 'exit 3' USR1; sleep 100 & wait");
+        LinuxProgram command =
+                start("one", "grep -hx sleep /proc/[0-9]*/comm; kill -USR1 1; sleep 1; echo late");
+        machines.run(container, command);
+
+        assertThat(machines.printed).containsExactly("sleep");
+        assertThat(List.of(container.exitCode(), command.exitCode())).containsExactly(3, 137);
+    }
+
+    @Test
+    void aCommandExitsBeforeItsDaemon() throws Exception {
+        LinuxProgram container = startContainer(false, "sleep 100");
+        LinuxProgram command = start("one", "sleep 10 &");
+        List<String> states = new ArrayList<>();
+        for (int seconds : List.of(5, 20)) {
+            machines.world.scheduler.run(Duration.ofSeconds(seconds).toNanos());
+            states.add("exited " + command.hasExited() + ", over " + command.isOver());
+        }
+        machines.run(container, command);
+
+        assertThat(states).containsExactly("exited true, over false", "exited true, over true");
+    }
+
+    /// The children of a command that fails are killed.
+    @ParameterizedTest
+    @CsvSource({"0, 0", "5, 9"})
+    void processOneAdoptsTheOrphansOfACommand(int exitCode, String orphanStatus) throws Exception {
+        LinuxProgram container =
+                startContainer(
+                        false, "sleep 100 & exec python3 -BSc 'import os; print(os.wait()[1])'");
+        LinuxProgram command = start("one", "sleep 2 & sleep 1; exit " + exitCode);
+        machines.world.scheduler.run(Duration.ofSeconds(10).toNanos());
+        boolean hasEndedEarly = container.isOver();
+        machines.run(container, command);
+
+        assertThat(hasEndedEarly).isTrue();
+        assertThat(machines.printed).containsExactly(orphanStatus);
+        assertThat(command.exitCode()).isEqualTo(exitCode);
     }
 }

@@ -112,8 +112,7 @@ public final class ProcFs {
             case "/proc/sys/kernel/osrelease" -> RELEASE + "\n";
             case "/proc/sys/kernel/version" -> VERSION + "\n";
             case "/etc/machine-id" -> uuid("machine " + reader.program.name).replace("-", "");
-            case "/proc/1/cmdline" ->
-                    reader.program.processes().withPid(1) == null ? "init\0" : null;
+
             case "/proc/sys/kernel/random/uuid" -> uuid(reader.program.random.nextLong());
             case "/proc/sys/kernel/random/boot_id" -> uuid(reader.program.name);
             default -> EMPTY.matcher(path).matches() ? "" : ofProcess(reader, path);
@@ -171,6 +170,8 @@ public final class ProcFs {
             return null;
         }
         return switch (name) {
+            case "cmdline" ->
+                    isLauncher(reader, Integer.parseInt(number.toString())) ? "init\0" : null;
             case "mounts" -> MOUNTS;
             case "mountinfo" -> MOUNT_INFO;
             case "cgroup" -> "0::/\n";
@@ -190,6 +191,12 @@ public final class ProcFs {
                             status(Linux.text(real)));
             default -> null;
         };
+    }
+
+    /// Its arguments tell of the real machine.
+    private static boolean isLauncher(LinuxProcess reader, int pid) {
+        LinuxProcess process = reader.program.processes().withPid(pid);
+        return process == null ? pid == 1 : process.isLauncher;
     }
 
     /// Each writable mapping seems to have one page, which is dirty and shared. Redis on arm64 looks for such a page to test the kernel,

@@ -156,6 +156,14 @@ public final class Launcher {
     ///
     /// @return what it has said about a failure
     public String awaitEnd() {
+        int unused = awaitExitCode();
+        byte[] said = Linux.read(output, -1, Math.min(Linux.available(output), LONGEST_FAILURE));
+        Linux.close(output);
+        return new String(said, StandardCharsets.UTF_8).strip();
+    }
+
+    /// Without an init it ends with the program, also if children of that live on.
+    public int awaitExitCode() {
         if (!endsInTime()) {
             kill();
             if (!endsInTime()) {
@@ -163,9 +171,7 @@ public final class Launcher {
                         "the process " + id + " does not end, although it was killed");
             }
         }
-        byte[] said = Linux.read(output, -1, Math.min(Linux.available(output), LONGEST_FAILURE));
-        Linux.close(output);
-        return new String(said, StandardCharsets.UTF_8).strip();
+        return exitCode;
     }
 
     private boolean endsInTime() {

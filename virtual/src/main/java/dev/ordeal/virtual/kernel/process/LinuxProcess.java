@@ -73,6 +73,10 @@ public final class LinuxProcess {
     public long childrensNanos;
 
     public LimitCalls.Limit nofile = LimitCalls.NOFILE;
+
+    /// Whether it has not started its program yet.
+    public boolean isLauncher;
+
     boolean over;
     boolean isDumpable = true;
     public @Nullable IntervalTimer alarm;
@@ -95,6 +99,7 @@ public final class LinuxProcess {
         this.parent = parent;
         this.hostPid = hostPid;
         this.space = space;
+        isLauncher = parent == null;
         this.fds = fds;
         memory = new Memory(hostPid);
         pidfd = Linux.pidfdOpen(hostPid);
@@ -234,6 +239,7 @@ public final class LinuxProcess {
         timers.clear();
         closeAioContexts();
         space = newSpace;
+        isLauncher = false;
         credentials = credentials == null ? null : credentials.afterExec();
         retired = null;
         isDumpable = true;

@@ -8,6 +8,7 @@ import java.io.File;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -25,6 +26,14 @@ public final class MachineState {
 
     void remove(Program program) {
         programs.remove(program);
+    }
+
+    /// That of the container that runs on it, if any.
+    Optional<PidNamespace> containerNamespace() {
+        return programs.stream()
+                .filter(each -> each.container != null)
+                .map(each -> each.namespace)
+                .findFirst();
     }
 
     /// What its processes have file descriptors of.

@@ -212,8 +212,9 @@ final class ProcessLifecycle {
         if (process.over) {
             return;
         }
-        if (program.container != null && (process == firstProcess || isInitDying())) {
-            endContainer();
+        ProcessLifecycle owner = program.namespace.owner.lifecycle();
+        if (owner.endsContainer(process)) {
+            owner.endContainer();
             return;
         }
         awaitEnd(process);
@@ -221,7 +222,7 @@ final class ProcessLifecycle {
         process.vforkParent = null;
         List<LinuxProcess> orphans = processes.children(process);
         processes.markEnded(process);
-        if (processes.alive().isEmpty()) {
+        if (processes.alive().isEmpty() && !program.hasJoined()) {
             program.finish();
             return;
         }
@@ -232,7 +233,7 @@ final class ProcessLifecycle {
         }
         resumeVforkParent(vforkParent);
         for (LinuxProcess each : orphans) {
-            if (program.isOver()) {
+            if (program.namespace.isEnding) {
                 return;
             }
             processes.reparent(each);
@@ -242,10 +243,21 @@ final class ProcessLifecycle {
                 program.signals.afterSignal(each); // It may have asked for a signal at this moment.
             }
         }
+        if (processes.alive().isEmpty()) {
+            program.finish();
+        }
     }
 
     /// Kills all processes, and finishes the program.
     void killAll() {
+        PidNamespace namespace = program.namespace;
+        if (!program.hasJoined()) {
+            namespace.isEnding = true;
+            List.copyOf(namespace.commands).forEach(command -> command.lifecycle().killAll());
+        } else if (!namespace.isEnding) {
+            // One by one, so that process 1 hears of its orphans in the same order in each run.
+            processes.alive().forEach(each -> program.signals.send(each, SIGKILL));
+        }
         List<LinuxProcess> killed = processes.alive();
         for (LinuxProcess each : killed) {
             if (!each.hasEnded(0)) {
@@ -264,8 +276,9 @@ final class ProcessLifecycle {
         }
     }
 
-    private boolean isInitDying() {
-        return firstProcess().isInit() && isDying(firstProcess());
+    /// Whether a dying process is the entry point, or dies because that does.
+    private boolean endsContainer(LinuxProcess dying) {
+        return program.container != null && (dying == firstProcess || isDying(firstProcess()));
     }
 
     /// The entry point is exiting. It must not be killed with the others, which would replace its exit code.
@@ -280,7 +293,7 @@ final class ProcessLifecycle {
 
     /// The kernel completes the exit of process 1 only when all others are gone, also those that ptrace holds.
     void reapTracedThreads() {
-        processes.alive().forEach(LinuxProcess::reapThreads);
+        program.namespace.alive().forEach(LinuxProcess::reapThreads);
     }
 
     /// The launcher takes note of the end of an orphan, in real time. Until then a script that waits for a daemon would still find it.

@@ -16,9 +16,6 @@ public final class Processes {
     private final Program program;
     private final List<LinuxProcess> alive = new ArrayList<>();
 
-    /// Those that have ended, until their parents hear of it.
-    private final List<LinuxProcess> ended = new ArrayList<>();
-
     private final Map<Integer, LinuxThread> threads = new HashMap<>();
     private long spaces;
 
@@ -32,7 +29,10 @@ public final class Processes {
 
     /// The living process that the program knows by this number.
     public @Nullable LinuxProcess withPid(int pid) {
-        return alive.stream().filter(each -> each.pid == pid).findFirst().orElse(null);
+        return program.namespace.alive().stream()
+                .filter(each -> each.pid == pid)
+                .findFirst()
+                .orElse(null);
     }
 
     boolean areSeveral() {
@@ -56,8 +56,8 @@ public final class Processes {
     /// Those that a process has started, and not yet heard the end of.
     List<LinuxProcess> children(LinuxProcess parent) {
         forgetReaped();
-        List<LinuxProcess> children = new ArrayList<>(alive);
-        children.addAll(ended);
+        List<LinuxProcess> children = program.namespace.alive();
+        children.addAll(program.namespace.zombies);
         children.removeIf(each -> each.parent != parent);
         return children;
     }
@@ -67,11 +67,11 @@ public final class Processes {
     /// @return the time that they have worked, which counts for their parents
     public long forgetReaped() {
         long nanos = 0;
-        for (LinuxProcess each : List.copyOf(ended)) {
+        for (LinuxProcess each : List.copyOf(program.namespace.zombies)) {
             LinuxProcess parent = each.parent;
             if (parent == null
                     || !Linux.text("/proc/" + each.hostPid + "/status").contains("State:\tZ")) {
-                ended.remove(each);
+                program.namespace.zombies.remove(each);
                 long worked = each.busyNanos + each.childrensNanos;
                 nanos += worked;
                 if (parent != null) {
@@ -85,7 +85,11 @@ public final class Processes {
     /// The parent of a process has ended. An ancestor takes its place if it has asked for that.
     void reparent(LinuxProcess orphan) {
         int id = orphan.parentId();
-        orphan.parent = alive.stream().filter(each -> each.hostPid == id).findFirst().orElse(null);
+        orphan.parent =
+                program.namespace.alive().stream()
+                        .filter(each -> each.hostPid == id)
+                        .findFirst()
+                        .orElse(null);
     }
 
     /// The first process, with its first thread.
@@ -145,7 +149,7 @@ public final class Processes {
         if (parent != null
                 && !parent.over
                 && !SignalState.of(parent.hostPid, parent.hostPid).ignores(SIGCHLD)) {
-            ended.add(process);
+            program.namespace.zombies.add(process);
         }
         process.end();
     }

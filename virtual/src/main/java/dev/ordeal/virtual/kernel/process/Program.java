@@ -81,6 +81,7 @@ public abstract class Program extends Node {
     public final Inotifies inotifies;
     public final Inodes inodes;
     public final Futexes futexes;
+    final PidNamespace namespace;
     final Handover handover;
     private final Launcher launched;
     private final SeccompNotifier notifier;
@@ -113,6 +114,10 @@ public abstract class Program extends Node {
         futexes = disk.sharesFiles() ? fileState.get(Futexes.class, Futexes::new) : new Futexes();
         inodes = fileState.get(Inodes.class, () -> new Inodes(paths.image));
         machine = MachineState.of(host);
+        namespace =
+                machine.containerNamespace()
+                        .filter(running -> launch.container == null)
+                        .orElseGet(() -> new PidNamespace(this));
         locks = FileLocks.of(world.net);
         disk.keepInMemory(paths.inMemory());
         disk.keepDurable(paths::isDurable);
@@ -141,6 +146,14 @@ public abstract class Program extends Node {
         }
         lifecycle.begin(descriptors);
         machine.add(this);
+        if (hasJoined()) {
+            namespace.commands.add(this);
+        }
+    }
+
+    /// Whether it is a command in the container of another program.
+    boolean hasJoined() {
+        return !namespace.owner.equals(this);
     }
 
     private boolean hasTerminal() {
@@ -162,9 +175,16 @@ public abstract class Program extends Node {
                     hex.formatHex(each.address().getAddress())
                             + hex.toHexDigits((byte) each.prefixLength()));
         }
-        arguments.addAll(List.of("-p", Integer.toString(100 + random.nextInt(30_000))));
+        if (hasJoined()) {
+            arguments.addAll(
+                    List.of(
+                            "-j",
+                            Integer.toString(namespace.owner.lifecycle.firstProcess().hostPid)));
+        } else {
+            arguments.addAll(List.of("-p", Integer.toString(100 + random.nextInt(30_000))));
+        }
         arguments.addAll(List.of("-f", launch.seccompFilter));
-        if (container != null && !container.init()) {
+        if (hasJoined() || (container != null && !container.init())) {
             arguments.addAll(List.of("-i", "0"));
         }
         arguments.addAll(paths.binds());
@@ -282,7 +302,7 @@ public abstract class Program extends Node {
 
     /// Its first process is gone, and others live. They are a daemon if it has succeeded. Otherwise they must not hide the failure.
     void afterFirstProcess() {
-        if (launched.hasProgramFailed()) {
+        if (hasJoined() ? launched.awaitExitCode() != 0 : launched.hasProgramFailed()) {
             after(0, () -> world.crash(this));
         }
     }
@@ -295,6 +315,7 @@ public abstract class Program extends Node {
         over = true;
         machine.remove(this);
         futexes.wakeAtAbandonedLocks(); // Those of another machine may wait.
+        namespace.commands.remove(this);
         output.flushLastLine();
         errors.flushLastLine();
         String unused = launched.awaitEnd();
@@ -360,6 +381,16 @@ public abstract class Program extends Node {
     /// Whether all its processes have ended.
     public boolean isOver() {
         return over;
+    }
+
+    /// Whether it has an exit code. A command in a container may leave daemons behind, as with `docker exec`.
+    public boolean hasExited() {
+        return over || (hasJoined() && lifecycle.firstProcess().over);
+    }
+
+    /// The commands that run in its container.
+    public List<Program> commands() {
+        return List.copyOf(namespace.commands);
     }
 
     /// As a shell says it: 128 and the number of the signal, if one ended the program.

@@ -68,7 +68,7 @@ public final class SignalCalls {
 
     public Result kill(LinuxThread thread, int pid, int sig) {
         if (pid == 1 && isForwardedByInit(sig)) {
-            program.signal(sig);
+            program.namespace.owner.signal(sig);
             return OK;
         }
         if (wouldStop(thread, pid, sig)) {
@@ -79,8 +79,9 @@ public final class SignalCalls {
 
     /// Docker's init passes on the signals that it can handle, except `SIGCHLD`.
     private boolean isForwardedByInit(int signal) {
-        return program.container != null
-                && program.container.init()
+        ContainerOptions container = program.namespace.owner.container;
+        return container != null
+                && container.init()
                 && SignalState.bit(signal) != 0
                 && signal != SIGKILL
                 && signal != SIGCHLD;
@@ -118,7 +119,7 @@ public final class SignalCalls {
 
     private boolean wouldStop(LinuxThread by, int to, int signal) {
         return SignalState.canStop(signal)
-                && program.processes().alive().stream()
+                && program.namespace.alive().stream()
                         .anyMatch(each ->
                                 isMeant(by.process, each, to) && Signals.wouldStop(each, signal));
     }
@@ -132,7 +133,7 @@ public final class SignalCalls {
         }
         boolean others = false;
         List<LinuxProcess> fatal = new ArrayList<>();
-        for (LinuxProcess each : program.processes().alive()) {
+        for (LinuxProcess each : program.namespace.alive()) {
             if (isMeant(by.process, each, to)) {
                 if (each != by.process && isFatal(each, signal)) {
                     fatal.add(each);

@@ -72,8 +72,8 @@ public final class Signals {
         if (to.over) {
             return;
         }
-        if (program.lifecycle().isDying(to)) {
-            program.lifecycle().reap(to);
+        if (to.program.lifecycle().isDying(to)) {
+            to.program.lifecycle().reap(to);
         } else {
             wake(to);
         }
@@ -81,7 +81,7 @@ public final class Signals {
 
     /// The kernel has sent a signal for a process, to whomever. Those that it ends have ended before.
     void afterSignalFrom(LinuxProcess sender) {
-        for (LinuxProcess each : program.processes().alive()) {
+        for (LinuxProcess each : program.namespace.alive()) {
             if (each != sender) {
                 wake(each);
             }

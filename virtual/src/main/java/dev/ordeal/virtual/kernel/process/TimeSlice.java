@@ -70,6 +70,9 @@ public final class TimeSlice {
                 lifecycle.reap(thread.process);
                 return;
             }
+            if (thread.isOver()) {
+                return; // It has killed the entry point of its container.
+            }
             if (answer == BLOCKED) {
                 thread.block();
                 return;
