@@ -48,6 +48,29 @@ jobs:
           name: ${{ matrix.suite }}
           path: results
 
+  # It is no slice of .ci/night, because it needs a registry.
+  official-images:
+    runs-on: ubuntu-latest
+    timeout-minutes: 50
+    strategy:
+      fail-fast: false
+      matrix:
+        image: [postgres, redis, nginx, mysql, rabbitmq, kafka]
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - run: .ci/official/run ${{ matrix.image }}
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        if: failure()
+        with:
+          name: official-${{ matrix.image }}
+          path: results/official/*/results/runs
+
   slices:
     runs-on: ubuntu-latest
     timeout-minutes: 5
