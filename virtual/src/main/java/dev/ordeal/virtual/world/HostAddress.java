@@ -1,7 +1,7 @@
 package dev.ordeal.virtual.world;
 
-import java.math.BigInteger;
 import java.net.InetAddress;
+import java.util.Arrays;
 
 /// An address of a machine with the length of its subnet's prefix, as in `10.0.0.2/8`.
 public record HostAddress(InetAddress address, int prefixLength) {
@@ -10,9 +10,14 @@ public record HostAddress(InetAddress address, int prefixLength) {
     }
 
     boolean sharesSubnetWith(InetAddress other) {
-        byte[] bytes = address.getAddress();
-        BigInteger difference = new BigInteger(1, bytes).xor(new BigInteger(1, other.getAddress()));
-        return isIpv6() == Host.isIpv6(other)
-                && difference.bitLength() <= Byte.SIZE * bytes.length - prefixLength;
+        if (isIpv6() != Host.isIpv6(other)) {
+            return false;
+        }
+        byte[] own = address.getAddress();
+        byte[] others = other.getAddress();
+        int at = Arrays.mismatch(own, others);
+        return at < 0
+                || Byte.SIZE * at + Integer.numberOfLeadingZeros((own[at] ^ others[at]) << 24)
+                        >= prefixLength;
     }
 }

@@ -54,4 +54,13 @@ final class ContainerNetworkTest extends TwoMachines {
         assertThat(world.net.host("three").address.getHostAddress()).isEqualTo("10.1.0.3");
         assertThat(world.net.host("four").address.getHostAddress()).isEqualTo("10.0.0.3");
     }
+
+    @Test
+    void aPrefixMayEndWithinAByte() {
+        HostAddress own = new HostAddress(two.host.address, 25);
+
+        assertThat(own.sharesSubnetWith(Host.named(null, new byte[] {10, 0, 0, 127}))).isTrue();
+        assertThat(own.sharesSubnetWith(Host.named(null, new byte[] {10, 0, 0, (byte) 128})))
+                .isFalse();
+    }
 }
