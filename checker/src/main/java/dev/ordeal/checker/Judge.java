@@ -33,9 +33,10 @@ public final class Judge {
         findings.add(Assumptions.check(run));
         RecordCheck whole = RecordCheck.of(run);
         if (!whole.isWhole()) {
-            // The first finding gives the verdict its sentence: why a history is empty says more
-            // than that it is.
-            findings.add(run.history().size() == 0 ? 0 : 1, whole.finding());
+            // The first finding gives the verdict its sentence: why a history is empty or short
+            // says more than that it is.
+            boolean isCause = run.history().size() == 0 || whole.failure().isPresent();
+            findings.add(isCause ? 0 : 1, whole.finding());
         }
         Checks checks = new Checks(engine);
         for (String check : run.checks()) {
