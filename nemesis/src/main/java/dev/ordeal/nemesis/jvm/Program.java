@@ -41,11 +41,14 @@ abstract class Program {
     /// What a loss of power undoes on the disk of its machine, in words; empty if it is nothing.
     abstract String loseUnsynced();
 
-    /// Drops lines only behind a burst that the reader of the log reports as a flood.
+    /// Behind a burst that the reader of the log will report as a flood, lines are dropped and the program is stopped.
     void prints(String line) {
         if (printedBytes <= GrowingFile.BURST_BYTES) {
             printed.add(new Line(world.nanos(), line + "\n"));
             printedBytes += line.length() + 1 + GrowingFile.LINE_OVERHEAD;
+        } else {
+            // Printing takes next to no virtual time, so the reader's turn could be hours away.
+            world.pause(process(), true);
         }
     }
 
