@@ -9,6 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /// Checks that no node ended by itself or wrote a failure, such as a panic, to its log. What the faults of the run had caused is
@@ -52,9 +54,28 @@ final class NodeFailures {
         String none = "no node ended by itself or wrote a failure to its log";
         Map<String, Object> figures = Map.of("failures", failures.size(), "excused", excused);
         List<Rule> broken = Rule.of(Rule.Kind.ALGORITHM, rules);
-        String valid = none + (excused == 0 ? "" : others);
+        String valid = none + (excused == 0 ? "" : others) + routineExits(history);
         List<String> open = unchecked.stream().limit(MAX_UNCHECKED).toList();
         return Finding.of(NAME, failures, open, valid, broken, figures);
+    }
+
+    private static String routineExits(History history) {
+        Map<String, Integer> restarts = new TreeMap<>();
+        Set<String> completed = new TreeSet<>();
+        for (NodeFailed failed : history.nemesis(NodeFailed.class).toList()) {
+            if (failed.excuse().equals(NodeFailed.RESTARTED)) {
+                restarts.merge(failed.node(), 1, Integer::sum);
+            } else if (failed.excuse().equals(NodeFailed.COMPLETED)) {
+                completed.add(failed.node());
+            }
+        }
+        StringBuilder text = new StringBuilder();
+        restarts.forEach((node, count) ->
+                text.append(
+                        "; %s was restarted %s by its policy"
+                                .formatted(node, count == 1 ? "once" : count + " times")));
+        completed.forEach(node -> text.append("; %s completed with exit code 0".formatted(node)));
+        return text.toString();
     }
 
     /// The same for two ends with the same cause, whose messages differ in numbers only.

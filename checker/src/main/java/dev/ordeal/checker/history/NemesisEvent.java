@@ -158,6 +158,12 @@ public sealed interface NemesisEvent {
         private static final String ASSERTION = "broken assertion: ";
         private static final String UNCHECKED = "not checked";
 
+        /// The excuse for an exit that a container's restart policy is there for.
+        public static final String RESTARTED = "its restart policy starts it again";
+
+        /// The excuse for the successful exit of a one-shot service.
+        public static final String COMPLETED = "it is a one-shot service";
+
         public NodeFailed {
             log = List.copyOf(log);
         }
@@ -182,6 +188,11 @@ public sealed interface NemesisEvent {
 
         public NodeFailed at(long nanos) {
             return new NodeFailed(nanos, node, exit, reason, log, excuse);
+        }
+
+        /// Whether this is a normal exit of a container.
+        public boolean isRoutine() {
+            return excuse.equals(RESTARTED) || excuse.equals(COMPLETED);
         }
 
         public boolean hasEnded() {

@@ -40,6 +40,11 @@ public interface Cluster extends AutoCloseable {
     /// Creates the nodes and waits until each one is ready; a leader is not necessary yet. Called once.
     CompletableFuture<Void> start();
 
+    /// Lines to append to the message if the started nodes do not answer, each after [ClusterException#DETAIL].
+    default String explainStart() {
+        return "";
+    }
+
     /// Opens a new connection of a process to the node, which the caller closes. Every connection has another process number.
     Connection connect(NodeId node, long process);
 

@@ -4,6 +4,9 @@ import java.io.IOException;
 
 /// Reports a broken environment: Docker is down, a port is in use. The message is one line for the user, and says what to do.
 public final class ClusterException extends RuntimeException {
+    /// Begins each line of details after the sentence of a message, such as quoted logs. Other line breaks are printed as spaces.
+    public static final String DETAIL = "\n  | ";
+
     /// Work with files, which fails only if the environment is broken.
     public interface Work<T> {
         T result() throws IOException;

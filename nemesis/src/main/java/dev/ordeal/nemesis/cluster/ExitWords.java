@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster;
 
+import dev.ordeal.nemesis.system.Shell;
 import java.util.Map;
 
 /// Explains the exit codes of processes.
@@ -19,9 +20,23 @@ public final class ExitWords {
 
     private ExitWords() {}
 
+    /// Whether the code stands for one of the signals 1 to 31.
+    public static boolean isSignal(int code) {
+        return code > SIGNALLED && code < SIGNALLED + 32;
+    }
+
     /// `exit code 2`, or `exit code 139 (SIGSEGV)`.
     public static String of(long code) {
         String signal = SIGNALS.get(code - SIGNALLED);
         return "exit code " + code + (signal == null ? "" : " (" + signal + ")");
+    }
+
+    /// How a command failed, with the last line that it printed.
+    public static String of(Shell.Exit exit) {
+        String last = (exit.output() + exit.errors()).strip().replaceFirst("(?s).*\n", "");
+        return (exit.code() == Shell.Exit.TIMED_OUT
+                        ? "did not end in time"
+                        : "ended with " + of(exit.code()))
+                + (last.isEmpty() ? "" : ": " + last);
     }
 }

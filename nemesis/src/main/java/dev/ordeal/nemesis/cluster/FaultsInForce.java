@@ -58,6 +58,7 @@ final class FaultsInForce {
     private final Workers workers;
     private final NodeWatch watch;
     private final NodeLives lives;
+    private final Containers containers;
     private final DiskFaults diskFaults;
     private final ScheduledExecutorService clockThread =
             Executors.newSingleThreadScheduledExecutor(
@@ -90,6 +91,7 @@ final class FaultsInForce {
             Workers workers,
             NodeWatch watch,
             NodeLives lives,
+            Containers containers,
             DiskFaults diskFaults,
             SplittableRandom random) {
         this.spec = spec;
@@ -98,6 +100,7 @@ final class FaultsInForce {
         this.workers = workers;
         this.watch = watch;
         this.lives = lives;
+        this.containers = containers;
         this.diskFaults = diskFaults;
         Scheduler scheduler = cluster.scheduler();
         this.clocks = new Clocks(clockThread, scheduler::nanos, host::setClock);
@@ -296,7 +299,19 @@ final class FaultsInForce {
     }
 
     private CompletableFuture<ProbeResult> probeNow(Injection injection, boolean expectEffect) {
-        if (cluster.isExact() && !mayFail(injection)) {
+        if (expectEffect
+                && !injection.nodes().isEmpty()
+                && injection.nodes().stream()
+                        .allMatch(node -> containers.is(node, RestartState.Status.COMPLETED))) {
+            return CompletableFuture.completedFuture(
+                    new ProbeResult(false, "the one-shot service had completed before"));
+        }
+        // A container that is between two restarts would look like a fault that was not lifted.
+        boolean isCertain =
+                cluster.isExact()
+                        || (!expectEffect
+                                && injection.nodes().stream().anyMatch(containers::mayBeDown));
+        if (isCertain && !mayFail(injection)) {
             return CompletableFuture.completedFuture(
                     new ProbeResult(true, state(injection, expectEffect)));
         }
@@ -364,7 +379,7 @@ final class FaultsInForce {
     private ProbeResult killed(SortedSet<NodeId> victims, Prober prober, boolean expectEffect)
             throws InterruptedException {
         List<NodeId> before =
-                expectEffect ? victims.stream().filter(watch::hasEnded).toList() : List.of();
+                expectEffect ? victims.stream().filter(lives::isGone).toList() : List.of();
         ProbeResult now = prober.atProcesses(victims, Optional.empty());
         return before.isEmpty()
                 ? now

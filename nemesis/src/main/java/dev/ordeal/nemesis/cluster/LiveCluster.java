@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
+import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.HttpStatuses;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Membership;
@@ -36,6 +37,7 @@ import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -67,6 +69,8 @@ public final class LiveCluster implements Cluster {
     private final SortedSet<NodeId> nodes;
     private final Workers workers;
     private final NodeLives lives;
+    private final Containers containers;
+    private final Restarter restarter;
     private final Damage damage;
     private final FaultsInForce faults;
     private final NodeWatch watch;
@@ -76,6 +80,7 @@ public final class LiveCluster implements Cluster {
     /// Called on the scheduler's thread.
     private Consumer<NodeFailed> onFailure = failure -> {};
 
+    private volatile @Nullable ContainerStart containerStart;
     private boolean isExact;
 
     public LiveCluster(ClusterSpec spec, Scheduler scheduler, NodeHost host) {
@@ -94,10 +99,13 @@ public final class LiveCluster implements Cluster {
                         host,
                         this::failed,
                         why -> scheduler.after(0, () -> flood.complete(why)));
-        this.lives = new NodeLives(spec, host, watch, damage, disks);
+        this.containers = new Containers(spec, host);
+        this.lives = new NodeLives(spec, host, watch, damage, disks, containers);
+        this.restarter = new Restarter(scheduler, workers, lives, this::report);
         DiskFaults diskFaults = new DiskFaults(workers, host, disks, damage, watch, lives);
         this.faults =
-                new FaultsInForce(spec, this, host, workers, watch, lives, diskFaults, random);
+                new FaultsInForce(
+                        spec, this, host, workers, watch, lives, containers, diskFaults, random);
     }
 
     public NodeHost host() {
@@ -127,9 +135,9 @@ public final class LiveCluster implements Cluster {
     @Override
     public CompletableFuture<Void> start() {
         List<NodeId> first = nodes();
-        // A trigger in the first start needs the thread of changes.
+        // A trigger or a restart policy in the first start needs the thread of changes.
         Function<Workers.Task, CompletableFuture<Void>> thread =
-                isExact ? workers::await : workers::change;
+                isExact || spec.system() instanceof FromImages ? workers::await : workers::change;
         return thread.apply(
                         () -> {
                             if (!host.hasContainers()) {
@@ -152,11 +160,37 @@ public final class LiveCluster implements Cluster {
                                     .filter(node -> host.life(node) == Life.RUNNING)
                                     .forEach(node -> watch.of(node).started());
                             watch.open();
-                            reachInOrder(first);
+                            startNodes(first);
                             host.afterFirstStart();
                         })
                 .thenCompose(reached -> faults.tryOutClocks(first))
-                .thenCompose(clocks -> workers.ask(this::prepareSystem));
+                .thenCompose(clocks -> workers.ask(this::prepareSystem))
+                .exceptionally(this::failWithExplanation);
+    }
+
+    private void startNodes(List<NodeId> first) throws InterruptedException {
+        if (spec.system() instanceof FromImages system && !containers.isEmpty()) {
+            ContainerStart start = new ContainerStart(spec, system, host, lives, containers);
+            containerStart = start;
+            start.run();
+            containers.applicationStarted();
+        } else {
+            reachInOrder(first);
+        }
+    }
+
+    private @Nullable Void failWithExplanation(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        throw new CompletionException(
+                cause instanceof ClusterException && containerStart != null
+                        ? new ClusterException(cause.getMessage() + explainStart(), cause)
+                        : cause);
+    }
+
+    @Override
+    public String explainStart() {
+        ContainerStart start = containerStart;
+        return start == null ? "" : start.explanation();
     }
 
     /// Downloads the program of a system, if it is missing.
@@ -207,7 +241,7 @@ public final class LiveCluster implements Cluster {
                         .toList();
         long untilNanos = Long.MAX_VALUE;
         for (int attempt = 0; ; attempt++) {
-            if (untilNanos == Long.MAX_VALUE && nodes().stream().anyMatch(watch::hasEnded)) {
+            if (untilNanos == Long.MAX_VALUE && nodes().stream().anyMatch(lives::isGone)) {
                 untilNanos = System.nanoTime() + WITHOUT_A_NODE.toNanos();
             }
             NodeId node = serving.get(attempt % serving.size());
@@ -318,6 +352,7 @@ public final class LiveCluster implements Cluster {
 
     private void prepare(List<NodeId> some) {
         some.forEach(host::prepare);
+        some.forEach(containers::prepare);
         if (hasDisks()) {
             some.forEach(disks::add);
         }
@@ -325,6 +360,16 @@ public final class LiveCluster implements Cluster {
     }
 
     private void failed(NodeFailed failure) {
+        if (!failure.hasEnded() || containers.isEmpty()) {
+            report(failure);
+            return;
+        }
+        NodeId node = new NodeId(failure.node());
+        report(containers.exited(node, failure, watch.of(node).hasCrashed()));
+        restarter.schedule(node, containers.of(node).orElseThrow().restart());
+    }
+
+    private void report(NodeFailed failure) {
         if (failure.excuse().isEmpty()) {
             spec.notes().accept(failure.sentence());
         }
@@ -343,7 +388,13 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public CompletableFuture<Void> lookAtNodes() {
-        return workers.await(watch::settle);
+        return workers.await(() -> {
+            watch.settle();
+            if (!containers.isEmpty()) {
+                containers.awaitRecovery();
+                watch.settle();
+            }
+        });
     }
 
     @Override
@@ -352,8 +403,14 @@ public final class LiveCluster implements Cluster {
             return CompletableFuture.completedFuture(null);
         }
         List<NodeId> now = nodes();
-        return faults.change(() -> now.stream().filter(watch::hasEnded).forEach(lives::kill))
-                .thenCompose(restarted -> workers.change(lives::awaitOverdue));
+        return faults.change(() -> now.stream().filter(lives::isGone).forEach(lives::kill))
+                .thenCompose(restarted ->
+                        containers.isEmpty()
+                                ? workers.change(lives::awaitOverdue)
+                                : workers.await(() -> {
+                                    containers.awaitRecovery();
+                                    lives.awaitOverdue();
+                                }));
     }
 
     @Override
@@ -448,12 +505,13 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public CompletableFuture<Void> strike(Injection injection) {
+        containers.struck(injection);
         return faults.strike(injection);
     }
 
     @Override
     public CompletableFuture<Void> heal(Injection injection) {
-        return faults.heal(injection);
+        return faults.heal(injection).whenComplete((done, failure) -> containers.healed(injection));
     }
 
     @Override
@@ -473,6 +531,7 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public void close() {
+        restarter.close();
         watch.close();
         faults.close();
         // The host closes before the disks.

@@ -75,6 +75,11 @@ public interface NodeHost extends Shells, AutoCloseable {
         return Optional.empty();
     }
 
+    /// Empty unless it can run images without an engine.
+    default Optional<ContainerHost> containers() {
+        return Optional.empty();
+    }
+
     /// The disks that the nodes get. Called only if they can have them.
     default NodeDisks disks(Path directory) {
         return new LoopDisks(this, directory);

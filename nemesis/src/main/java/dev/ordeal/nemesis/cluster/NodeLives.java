@@ -32,6 +32,7 @@ final class NodeLives {
     private final NodeWatch watch;
     private final Damage damage;
     private final NodeDisks disks;
+    private final Containers containers;
 
     /// The state into which each node was last brought. If its process is in another state, something else caused that.
     private final Map<NodeId, Life> driven = new ConcurrentHashMap<>();
@@ -44,7 +45,7 @@ final class NodeLives {
     /// The nodes that somebody waits for.
     private final Map<NodeId, Start> starting = new ConcurrentHashMap<>();
 
-    /// The nodes that were hindered for so long that nobody waits for them any more.
+    /// The nodes that were hindered for so long that nobody waits for them any more, or that their policy has restarted.
     private final Set<NodeId> overdue = ConcurrentHashMap.newKeySet();
 
     /// The nodes that a fault ended before they had served. They count as if they had.
@@ -58,12 +59,19 @@ final class NodeLives {
     /// A node was started or resumed at this time.
     record Start(NodeId node, long nanos) {}
 
-    NodeLives(ClusterSpec spec, NodeHost host, NodeWatch watch, Damage damage, NodeDisks disks) {
+    NodeLives(
+            ClusterSpec spec,
+            NodeHost host,
+            NodeWatch watch,
+            Damage damage,
+            NodeDisks disks,
+            Containers containers) {
         this.spec = spec;
         this.host = host;
         this.watch = watch;
         this.damage = damage;
         this.disks = disks;
+        this.containers = containers;
     }
 
     /// From now on a node is paused at once, even while it starts.
@@ -113,14 +121,13 @@ final class NodeLives {
         if (pausesStarts && wanted == Life.PAUSED) {
             starting.remove(node);
         }
-        if (starting.containsKey(node) || damage.lost().contains(node)) {
+        if (starting.containsKey(node)
+                || damage.lost().contains(node)
+                || containers.is(node, RestartState.Status.COMPLETED)) {
             return Optional.empty();
         }
         if (current == Life.DEAD) {
-            inElectionStorm.remove(node);
-            watch.of(node).starting();
-            host.start(node);
-            watch.of(node).started();
+            launch(node, /* byPolicy= */ false);
             return Optional.of(noteStart(node));
         }
         if (current == Life.PAUSED && wanted == Life.RUNNING) {
@@ -133,6 +140,42 @@ final class NodeLives {
         }
         reachTimeouts(node, desired.inElectionStorm().contains(node));
         return Optional.empty();
+    }
+
+    private void launch(NodeId node, boolean byPolicy) {
+        inElectionStorm.remove(node);
+        watch.of(node).starting();
+        host.start(node);
+        containers.started(node, byPolicy);
+        watch.of(node).started();
+    }
+
+    /// For a caller that does the waiting itself, and then calls [#noteServed] or [#noteEndWhileStarting].
+    void startFirst(NodeId node) {
+        launch(node, /* byPolicy= */ false);
+        driven.put(node, Life.RUNNING);
+    }
+
+    void noteServed(NodeId node, long waitedNanos) {
+        served.add(node);
+        slowestStartNanos.accumulateAndGet(waitedNanos, Math::max);
+    }
+
+    /// Starts a container again whose back-off is over. One that a fault has killed meanwhile stays down until the fault is lifted.
+    ///
+    /// @return false if it is paused, so that the restart is still due
+    boolean restartByPolicy(NodeId node) {
+        if (driven.get(node) == Life.RUNNING) {
+            host.kill(node);
+            launch(node, /* byPolicy= */ true);
+            overdue.add(node);
+        }
+        return driven.get(node) != Life.PAUSED;
+    }
+
+    /// Whether it has ended by itself, and is missed.
+    boolean isGone(NodeId node) {
+        return watch.hasEnded(node) && !containers.mayBeDown(node);
     }
 
     private Start noteStart(NodeId node) {
@@ -229,7 +272,7 @@ final class NodeLives {
                 }
             } else if (patience == null) {
                 patience = patience(List.of(node));
-            } else if (patience.isOver(System.nanoTime())) {
+            } else if (!containers.hasTimeLeft(node) && patience.isOver(System.nanoTime())) {
                 throw new ClusterException(
                         "%s %s %s s after it was started: %s; %s"
                                 .formatted(
@@ -254,10 +297,10 @@ final class NodeLives {
     /// Whether the node may be waiting for something that a fault withholds. Some systems serve only with most or all of their nodes.
     private boolean isHindered(NodeId node) {
         return desired.hindersStarts()
-                || (served.contains(node) && driven.keySet().stream().anyMatch(watch::hasEnded));
+                || (served.contains(node) && driven.keySet().stream().anyMatch(this::isGone));
     }
 
-    private void noteEndWhileStarting(NodeId node) {
+    void noteEndWhileStarting(NodeId node) {
         String lastWords = watch.of(node).lastWords();
         if (damage.explains(node, lastWords)) {
             driven.put(node, Life.DEAD);
@@ -298,7 +341,14 @@ final class NodeLives {
         return whyNotReady(node).isEmpty();
     }
 
-    private Optional<String> whyNotReady(NodeId node) {
+    Optional<String> whyNotReady(NodeId node) {
+        return containers
+                .of(node)
+                .flatMap(container -> container.readiness().whyNot())
+                .or(() -> whyNoAnswer(node));
+    }
+
+    private Optional<String> whyNoAnswer(NodeId node) {
         try {
             return spec.system().ready(host.outside(node), Duration.ofSeconds(1))
                     ? Optional.empty()

@@ -43,6 +43,11 @@ final class NodeWatch implements AutoCloseable {
     private static final String REMARK = "ordeal: ";
 
     private static final int MAX_REMARKS = 3;
+
+    /// In Python, Node.js and others, this ends a program with an ordinary exit code.
+    private static final Pattern FAILED_ASSERTION =
+            Pattern.compile("AssertionError|[Aa]ssertion .*failed");
+
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
     private final NodeHost host;
@@ -167,6 +172,8 @@ final class NodeWatch implements AutoCloseable {
 
         private long lastLineNanos;
 
+        private boolean endedWithFailure;
+
         /// Whether the node ended by itself, and was not started again.
         private volatile boolean ended;
 
@@ -240,6 +247,15 @@ final class NodeWatch implements AutoCloseable {
                             + String.join("; ", last);
         }
 
+        /// Whether its last end came with a failure in the log, such as a panic, or with a failed assertion.
+        synchronized boolean hasCrashed() {
+            return endedWithFailure
+                    || life.reversed().stream()
+                            .filter(line -> !NodeLog.isContinuation(line))
+                            .limit(NodeLog.LINES)
+                            .anyMatch(FAILED_ASSERTION.asPredicate());
+        }
+
         synchronized boolean isUnclear() {
             return !pending.isEmpty();
         }
@@ -274,6 +290,7 @@ final class NodeWatch implements AutoCloseable {
             }
             String exit = host.exit(node);
             ended = true;
+            endedWithFailure = !pending.isEmpty();
             if (exit.isEmpty() || !pendingExcuse.equals(currentExcuse())) {
                 report(); // What explains the end does not explain this earlier failure.
             }

@@ -44,8 +44,13 @@ public record FileNotes(
                             .collect(Collectors.joining(", "));
             String more =
                     items.size() > MAX_NAMED ? " and " + (items.size() - MAX_NAMED) + " more" : "";
-            Program.append(nodes.resolve(FILE), sentence.formatted(named + more) + "\n");
+            add(nodes, sentence.formatted(named + more));
         }
+    }
+
+    /// Takes other notes about containers, too.
+    static void add(Path nodes, String sentence) {
+        Program.append(nodes.resolve(FILE), sentence + "\n");
     }
 
     /// Those that a run has left in the directory of its nodes.

@@ -3,21 +3,29 @@ package dev.ordeal.nemesis.jvm;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.ContainerHost;
+import dev.ordeal.nemesis.cluster.ExitWords;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.FromImages;
+import dev.ordeal.nemesis.system.Lifecycle;
+import dev.ordeal.nemesis.system.LogRules;
+import dev.ordeal.nemesis.system.RestartPolicy;
 import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.virtual.world.Disk;
 import dev.ordeal.virtual.world.World;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /// The machines of a cluster that run [images][FromImages]: their volumes, and the jobs that come before nodes. A system without images
 /// has none.
-final class ImageMachines {
+final class ImageMachines implements ContainerHost {
     private static final Duration JOB_LIMIT = Duration.ofMinutes(10);
 
     private final ClusterSpec spec;
@@ -93,7 +101,8 @@ final class ImageMachines {
     }
 
     /// Its log is beside the directories of the nodes.
-    private void runOnce(FromImages.Job job) {
+    @Override
+    public void runOnce(FromImages.Job job) {
         NodeId name = job.machine();
         if (volumes.containsKey(name.name())) {
             return;
@@ -106,20 +115,74 @@ final class ImageMachines {
                         host.entryPointMachine(name, directory), program -> Variables.inImage());
         Shell.Job command =
                 new Shell.Job(job.launch().command(), job.launch().environment(), directory);
-        Shell.Exit exit =
-                ClusterException.attempt("run " + name, () -> shell.run(command, JOB_LIMIT));
-        Path log = spec.directory().resolve(name + ".log");
-        String printed = exit.output() + exit.errors();
-        Program.append(log, printed);
-        if (exit.code() != 0) {
-            String end =
-                    exit.code() == Shell.Exit.TIMED_OUT
-                            ? "did not end"
-                            : "ended with exit code " + exit.code();
-            throw new ClusterException(
-                    "%s, which others wait for, %s: %s (%s)"
-                            .formatted(
-                                    name, end, printed.strip().replaceFirst("(?s).*\n", ""), log));
+        RestartPolicy policy =
+                ((FromImages) spec.system())
+                        .lifecycle(name)
+                        .map(Lifecycle::restart)
+                        .orElse(RestartPolicy.NO);
+        Duration backOff = Duration.ZERO;
+        long deadline = System.nanoTime() + JOB_LIMIT.toNanos();
+        for (int restarts = 0; ; restarts++) {
+            long began = System.nanoTime();
+            Shell.Exit exit =
+                    ClusterException.attempt("run " + name, () -> shell.run(command, JOB_LIMIT));
+            Program.append(spec.directory().resolve(name + ".log"), exit.output() + exit.errors());
+            if (exit.code() == 0) {
+                return;
+            }
+            if (!policy.restartsAfter(exit.code(), restarts)
+                    || hasCrashed(exit)
+                    || System.nanoTime() > deadline) {
+                throw new ClusterException(name + ", which others wait for, " + ExitWords.of(exit));
+            }
+            backOff = RestartPolicy.backOff(backOff, Duration.ofNanos(System.nanoTime() - began));
+            try {
+                Thread.sleep(backOff);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CancellationException("closed while " + name + " was restarting");
+            }
+            emptyTmpfs(name);
         }
+    }
+
+    /// A restart would hide that.
+    private boolean hasCrashed(Shell.Exit exit) {
+        LogRules rules = spec.system().logRules().and(List.of(), spec.allowed());
+        return ExitWords.isSignal(exit.code())
+                || (exit.output() + exit.errors())
+                        .lines()
+                        .filter(LogRules.anyOf(rules.failures()).asPredicate())
+                        .anyMatch(LogRules.anyOf(rules.allowed()).asPredicate().negate());
+    }
+
+    @Override
+    public Shell.Exit run(NodeId node, Lifecycle.Hook hook) throws IOException {
+        SimulatedShell shell = host.shell(node);
+        shell.machine().runsHook(hook);
+        Shell.Exit exit =
+                shell.run(
+                        new Shell.Job(hook.command(), hook.environment(), spec.nodeDirectory(node)),
+                        JOB_LIMIT);
+        (exit.output() + exit.errors())
+                .lines()
+                .forEach(line -> host.program(node).prints("post_start: " + line));
+        return exit;
+    }
+
+    @Override
+    public List<Integer> listeningPorts(NodeId node) {
+        World world = VirtualHost.simulation().world;
+        return world.net.listeningPorts(world.net.host(node.name()));
+    }
+
+    @Override
+    public int exitCode(NodeId node) {
+        return host.program(node).exitCode();
+    }
+
+    @Override
+    public void note(String sentence) {
+        FileNotes.add(spec.directory(), sentence);
     }
 }

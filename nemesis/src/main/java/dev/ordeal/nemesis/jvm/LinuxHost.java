@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.ContainerHost;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.cluster.Supervisor;
 import dev.ordeal.nemesis.system.EntryPoint;
@@ -166,6 +167,11 @@ final class LinuxHost extends VirtualHost {
             throw new ClusterException(node + " cannot be started: " + e.getMessage(), e);
         }
         return started;
+    }
+
+    @Override
+    public Optional<ContainerHost> containers() {
+        return Optional.of(images);
     }
 
     @Override

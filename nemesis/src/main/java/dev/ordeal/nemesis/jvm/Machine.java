@@ -2,10 +2,13 @@ package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.EntryPoint;
+import dev.ordeal.nemesis.system.Lifecycle;
 import dev.ordeal.virtual.kernel.LinuxProgram;
 import dev.ordeal.virtual.kernel.SysFs;
 import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.process.ContainerOptions;
+import dev.ordeal.virtual.kernel.process.Credentials;
+import dev.ordeal.virtual.kernel.process.RootFs;
 import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Host;
 import dev.ordeal.virtual.world.World;
@@ -91,6 +94,8 @@ final class Machine {
     /// Null: `/etc/hosts` has all machines.
     private @Nullable ContainerNetwork network;
 
+    private Lifecycle.@Nullable Hook hook;
+
     /// @param folder where its programs may write
     /// @param view where they find that folder
     /// @param beside where the machine keeps what it has beside that
@@ -121,6 +126,18 @@ final class Machine {
 
     void joins(ContainerNetwork network) {
         this.network = network;
+    }
+
+    /// Lets its programs have the user and the working directory of a hook, instead of the container's.
+    void runsHook(Lifecycle.Hook hook) {
+        this.hook = hook;
+    }
+
+    private RootFs rootFs(Volumes volumes) {
+        RootFs files = outside(volumes::rootFs);
+        return hook == null
+                ? files
+                : files.withUser(Credentials.of(hook.user().uid(), hook.user().gid(), List.of()));
     }
 
     /// Does something with real files, while the simulation stands still.
@@ -164,8 +181,11 @@ final class Machine {
                         beside,
                         visible,
                         neighbours,
-                        image == null ? null : outside(image::rootFs));
+                        image == null ? null : rootFs(image));
         Path start = image == null ? directory : Path.of(image.workingDirectory());
+        if (hook != null) {
+            start = start.resolve(hook.workingDirectory());
+        }
         try {
             return LinuxProgram.start(
                     world,

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.NodeId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -37,6 +38,11 @@ public interface FromImages {
 
     /// Those that must have run before a node starts, in order.
     List<Job> jobsBefore(NodeId node);
+
+    /// Of a node or a job: either all have one, or none. Without it, nodes start as [Launch#after()] says, and nothing restarts them.
+    default Optional<Lifecycle> lifecycle(NodeId machine) {
+        return Optional.empty();
+    }
 
     /// The user's files that say how the nodes start.
     List<Path> definitions();

@@ -1,6 +1,7 @@
 package dev.ordeal.systems.compose;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.Lifecycle;
 import dev.ordeal.nemesis.system.NetworkSettings;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
@@ -99,9 +100,7 @@ public final class ComposeFile {
                         "a name has up to 200 letters, digits, dots, dashes and underscores: rename the service");
                 continue;
             }
-            for (NodeId node :
-                    Service.of(service.name, isJob(service) ? 1 : service.count, List.of())
-                            .nodes()) {
+            for (NodeId node : machinesOf(service)) {
                 if (Services.isReserved(node.name()) || machines.put(node, service) != null) {
                     service.keys.problem(
                             "another machine is called " + node + ": rename the service");
@@ -165,6 +164,27 @@ public final class ComposeFile {
         return services.values().stream()
                 .flatMap(other -> Stream.ofNullable(other.dependencies.get(service.name)))
                 .collect(Collectors.toSet());
+    }
+
+    /// Its nodes, or the one machine of a job.
+    public List<NodeId> machinesOf(ComposeService service) {
+        return Service.of(service.name, isJob(service) ? 1 : service.count, List.of()).nodes();
+    }
+
+    /// The machines that a service waits for directly.
+    SortedMap<NodeId, Lifecycle.Await> dependenciesOf(ComposeService service) {
+        SortedMap<NodeId, Lifecycle.Await> awaited = new TreeMap<>();
+        service.dependencies.forEach((name, condition) -> {
+            Lifecycle.Await await =
+                    condition == Condition.SERVICE_STARTED
+                            ? Lifecycle.Await.STARTED
+                            : Lifecycle.Await.READY;
+            named(name)
+                    .map(this::machinesOf)
+                    .orElse(List.of())
+                    .forEach(machine -> awaited.put(machine, await));
+        });
+        return awaited;
     }
 
     /// All that must come before a service, each after those that it needs itself.

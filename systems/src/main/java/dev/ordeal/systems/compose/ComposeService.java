@@ -39,6 +39,7 @@ public final class ComposeService {
                     "depends_on",
                     "links",
                     "healthcheck",
+                    "post_start",
                     "scale",
                     "deploy",
                     "profiles",
@@ -97,8 +98,7 @@ public final class ComposeService {
     /// Empty: the name of its node.
     final String hostname;
 
-    /// As an image has it.
-    final List<String> healthcheck;
+    final ServiceLifecycle lifecycle;
 
     final List<ServiceMount> mounts;
     final boolean isReadOnly;
@@ -124,7 +124,7 @@ public final class ComposeService {
         volumesFrom = VolumesFrom.read(keys.get("volumes_from"));
         isReadOnly = keys.get("read_only").isTrue();
         user = keys.get("user").text();
-        healthcheck = healthcheck(keys.get("healthcheck"));
+        lifecycle = ServiceLifecycle.read(keys);
         mounts = ServiceMount.read(keys, file, ignored::add);
         readEnvironment();
         readDependencies();
@@ -185,14 +185,6 @@ public final class ComposeService {
                 options);
     }
 
-    private static List<String> healthcheck(Value check) {
-        if (check.get("disable").isTrue()) {
-            return List.of("NONE");
-        }
-        Value test = check.get("test");
-        return test.isText() ? List.of("CMD-SHELL", test.text()) : test.texts();
-    }
-
     private void readEnvironment() {
         for (Value entry : keys.get("env_file").list()) {
             Path file = entry.orUnder("path").path();
@@ -240,10 +232,7 @@ public final class ComposeService {
 
     private void noteIgnoredKeys() {
         ignoreOthers(keys, "", HONOURED);
-        ignoreOthers(keys.get("deploy"), "deploy.", Set.of("replicas", "mode"));
-        if (!keys.get("restart").textOr("no").equals("no")) {
-            ignored.add("restart");
-        }
+        ignoreOthers(keys.get("deploy"), "deploy.", Set.of("replicas", "mode", "restart_policy"));
     }
 
     private void ignoreOthers(Value map, String prefix, Set<String> honoured) {

@@ -1,11 +1,14 @@
 package dev.ordeal.systems.compose;
 
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.Container.Kind;
 import dev.ordeal.nemesis.system.Container.Volume;
 import dev.ordeal.nemesis.system.EntryPoint;
+import dev.ordeal.nemesis.system.HealthCheck;
 import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.nemesis.system.Lifecycle;
 import dev.ordeal.systems.compose.ComposeService.Condition;
 import dev.ordeal.systems.image.Accounts;
 import dev.ordeal.systems.image.ImageConfig;
@@ -17,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +47,7 @@ public final class ServiceImage {
     private final ComposeService service;
     private final ImageSource source;
     private final Set<Condition> conditions;
+    private final SortedMap<NodeId, Lifecycle.Await> dependencies;
     private final Images images;
     private final Map<VolumesFrom, ServiceImage> lenders = new LinkedHashMap<>();
     private final boolean isLender;
@@ -52,6 +57,7 @@ public final class ServiceImage {
         this.service = service;
         this.source = file.imageOf(service);
         this.conditions = file.conditionsOn(service);
+        this.dependencies = file.dependenciesOf(service);
         this.images = images;
         file.lendersOf(service)
                 .forEach((from, lender) ->
@@ -114,10 +120,12 @@ public final class ServiceImage {
     }
 
     private Accounts.User user() {
+        return user(service.user);
+    }
+
+    private Accounts.User user(String name) {
         try {
-            return image().index()
-                    .accounts()
-                    .user(service.user.isEmpty() ? config().start().user() : service.user);
+            return image().index().accounts().user(name.isEmpty() ? config().start().user() : name);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -217,27 +225,57 @@ public final class ServiceImage {
         return new Volume(kind, Path.of(image().root() + target), target);
     }
 
-    /// The command that must succeed before the service counts as ready; empty if there is none. A service that others need only
-    /// started may never be healthy without them, and the check of an image may be meant for another of its commands.
-    public List<String> healthcheck() {
-        boolean isAwaited = conditions.contains(Condition.SERVICE_HEALTHY);
-        List<String> test =
-                isAwaited && service.healthcheck.isEmpty()
-                        ? config().healthcheck()
-                        : service.healthcheck;
-        if (test.size() < 2 || (!isAwaited && !conditions.isEmpty())) {
-            return List.of();
-        }
-        List<String> words = test.subList(1, test.size());
-        return test.getFirst().equals("CMD-SHELL")
-                ? Stream.concat(Stream.of("/bin/sh", "-c"), words.stream()).toList()
-                : words;
+    public Lifecycle lifecycle() {
+        return new Lifecycle(
+                dependencies,
+                !service.ports.isEmpty() || isServerByImage() ? service.ports : null,
+                healthCheck(),
+                service.lifecycle.postStart().stream().map(this::hook).toList(),
+                service.lifecycle.restart());
     }
 
-    /// The ports of which it probably opens one. A worker often has the image of a server, with another command.
-    public List<Integer> likelyPorts() {
-        boolean isServer =
-                !conditions.isEmpty() || (service.command == null && service.entrypoint == null);
-        return service.ports.isEmpty() && isServer ? config().ports() : service.ports;
+    private Lifecycle.Hook hook(ServiceLifecycle.Hook hook) {
+        return new Lifecycle.Hook(
+                hook.command(),
+                hook.environment(),
+                hook.workingDirectory(),
+                user(hook.user().isEmpty() ? service.user : hook.user()).ids());
+    }
+
+    /// The check of an image may be meant for another of its commands, so it counts only if the compose file relies on it.
+    private @Nullable HealthCheck healthCheck() {
+        boolean isAwaited = conditions.contains(Condition.SERVICE_HEALTHY);
+        List<String> test = service.lifecycle.healthTest();
+        if (test.isEmpty() && (isAwaited || service.keys.get("healthcheck").exists())) {
+            test = config().healthcheck();
+        }
+        if (test.size() < 2) {
+            return null;
+        }
+        List<String> command =
+                new ArrayList<>(
+                        test.getFirst().equals("CMD-SHELL") ? List.of("/bin/sh", "-c") : List.of());
+        command.addAll(test.subList(1, test.size()));
+        return new HealthCheck(
+                command,
+                service.lifecycle
+                        .healthTiming()
+                        .orElse(config().healthTiming())
+                        .orElse(HealthCheck.Timing.DEFAULT),
+                isAwaited);
+    }
+
+    /// Whether the image's `EXPOSE` applies. A worker often has the image of a server, with another command.
+    private boolean isServerByImage() {
+        List<String> command = Objects.requireNonNullElse(service.command, List.of());
+        List<String> original = config().start().command();
+        boolean onlyAddsOptions =
+                command.isEmpty()
+                        || command.getFirst().startsWith("-")
+                        || (!original.isEmpty()
+                                && Collections.indexOfSubList(command, original) == 0);
+        boolean isAwaitedWithoutCheck = !conditions.isEmpty() && healthCheck() == null;
+        return !config().ports().isEmpty()
+                && (isAwaitedWithoutCheck || (service.entrypoint == null && onlyAddsOptions));
     }
 }

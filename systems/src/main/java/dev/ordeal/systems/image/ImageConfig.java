@@ -1,6 +1,7 @@
 package dev.ordeal.systems.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.nemesis.system.HealthCheck;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ public record ImageConfig(
         List<String> volumes,
         List<Integer> ports,
         List<String> healthcheck,
+        HealthCheck.Timing healthTiming,
         List<String> layers) {
     /// Its first process, with each variable as `NAME=value`.
     public record Start(
@@ -45,7 +47,17 @@ public record ImageConfig(
                         .map(port -> Integer.valueOf(port.replace("/tcp", "")))
                         .toList(),
                 texts(config.path("Healthcheck").path("Test")),
+                timing(config.path("Healthcheck")),
                 texts(image.path("rootfs").path("diff_ids")));
+    }
+
+    private static HealthCheck.Timing timing(JsonNode check) {
+        return new HealthCheck.Timing(
+                check.path("Interval").asLong(),
+                check.path("Timeout").asLong(),
+                check.path("StartPeriod").asLong(),
+                check.path("StartInterval").asLong(),
+                check.path("Retries").asInt());
     }
 
     static List<String> texts(JsonNode list) {

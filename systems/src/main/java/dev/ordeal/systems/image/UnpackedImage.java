@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// An image as a directory that can be the root of a node. It is made for certain mount points, whose links it resolves.
 public record UnpackedImage(Path root, Index index) {
     /// Part of its key in the cache, so that an index of another version is not read.
-    static final int FORMAT = 3;
+    static final int FORMAT = 4;
 
     /// What is known of it beside its files.
     ///

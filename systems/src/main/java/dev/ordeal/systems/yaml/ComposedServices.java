@@ -88,23 +88,21 @@ public final class ComposedServices {
     }
 
     /// @param ports and `ready`: those of the description, for the services that clients call
-    List<ServiceDescription> describe(List<Port> ports, Readiness ready, UserCommands commands) {
-        return withNodes().map(service -> describe(service, ports, ready, commands)).toList();
+    List<ServiceDescription> describe(List<Port> ports, Readiness ready) {
+        return withNodes().map(service -> describe(service, ports, ready)).toList();
     }
 
-    private ServiceDescription describe(
-            ComposeService service, List<Port> ports, Readiness ready, UserCommands commands) {
+    private ServiceDescription describe(ComposeService service, List<Port> ports, Readiness ready) {
         ServiceImage image = image(service);
         boolean isCalled = section.nodes().contains(service.name);
         List<Port> own =
                 service.ports.stream().map(number -> new Port(number.toString(), number)).toList();
-        Readiness healthy = new ContainerReadiness(image, isCalled ? ready : null, commands);
         return new ServiceDescription(
                 service.name,
                 service.count,
                 isCalled ? ports : own,
                 node -> image.launch(node.id().name()),
-                isCalled && ready instanceof Readiness.Answers ? ready : healthy,
+                isCalled ? ready : new Readiness.Started(),
                 file.awaitedBy(service).stream().map(other -> other.name).toList());
     }
 

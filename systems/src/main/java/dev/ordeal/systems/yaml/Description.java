@@ -101,7 +101,7 @@ final class Description {
         if (composed != null) {
             ServiceReader reader = new ServiceReader(all, "", commands);
             attached = null;
-            services = composed.describe(reader.ports, reader.ready(), commands);
+            services = composed.describe(reader.ports, reader.ready());
             links = LinkRouting.NONE;
             leaders = reader.leaders().orElse(null);
             led = composed.called();

@@ -4,8 +4,8 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.EntryPoint;
 import dev.ordeal.nemesis.system.FromImages;
+import dev.ordeal.nemesis.system.Lifecycle;
 import dev.ordeal.nemesis.system.NetworkSettings;
-import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.systems.compose.ComposeService;
 import dev.ordeal.systems.compose.ServiceImage;
 import java.nio.file.Path;
@@ -63,9 +63,28 @@ class ImageSystem extends YamlSystem implements FromImages {
     }
 
     private Job job(ComposeService service) {
-        NodeId machine = Service.of(service.name, 1, List.of()).nodes().getFirst();
+        NodeId machine = composed.file.machinesOf(service).getFirst();
         ServiceImage image = composed.image(service);
         return new Job(machine, image.launch(machine.name()), image.container());
+    }
+
+    /// For the services that clients call, the description names the port, and its own condition `ready` replaces the health check.
+    @Override
+    public Optional<Lifecycle> lifecycle(NodeId machine) {
+        ComposeService service = composed.file.serviceOn(machine);
+        Lifecycle lifecycle = composed.image(service).lifecycle();
+        if (!composed.called().contains(service.name)) {
+            return Optional.of(lifecycle);
+        }
+        if (service(machine).ready() instanceof Readiness.Accepts(String name)) {
+            List<Integer> numbers =
+                    service(machine).ports().stream()
+                            .filter(port -> port.name().equals(name))
+                            .map(Port::number)
+                            .toList();
+            return Optional.of(lifecycle.readyWhen(numbers, lifecycle.healthCheck()));
+        }
+        return Optional.of(lifecycle.readyWhen(null, null));
     }
 
     @Override

@@ -60,7 +60,7 @@ class YamlSystem extends DescribedSystem
         readyIsAnAnswer = called.ready() instanceof Readiness.Answers;
     }
 
-    private ServiceDescription service(NodeId node) {
+    final ServiceDescription service(NodeId node) {
         return description.services.get(usual.all().indexOf(usual.of(node)));
     }
 

@@ -60,7 +60,7 @@ final class ComposeConfigIT {
                             service.mounts,
                             service.aliases,
                             service.dependencies,
-                            service.healthcheck));
+                            service.lifecycle));
         }
         return services;
     }

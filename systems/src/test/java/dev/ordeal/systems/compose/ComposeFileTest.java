@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.EntryPoint;
+import dev.ordeal.nemesis.system.HealthCheck;
 import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.nemesis.system.Lifecycle;
 import dev.ordeal.nemesis.system.NetworkSettings;
+import dev.ordeal.nemesis.system.RestartPolicy;
 import dev.ordeal.systems.fetch.Fetched;
 import dev.ordeal.systems.image.Images;
 import dev.ordeal.systems.image.TestImage;
@@ -27,7 +30,7 @@ final class ComposeFileTest {
     private static final String CONFIG =
 """
 {"Entrypoint": ["entry"], "Cmd": ["serve"], "Env": ["A=image", "B=image"], "WorkingDir": "/app", "User": "app", "StopSignal": "SIGQUIT",
- "Volumes": {"/data": {}}, "ExposedPorts": {"80/tcp": {}, "53/udp": {}}, "Healthcheck": {"Test": ["CMD", "ping"]}}
+ "Volumes": {"/data": {}}, "ExposedPorts": {"80/tcp": {}, "53/udp": {}}, "Healthcheck": {"Test": ["CMD", "ping"], "Retries": 9}}
 """;
 
     @TempDir private Path folder;
@@ -277,7 +280,7 @@ services:
 services:
   worker: {image: app, command: work, depends_on: {migrate: {condition: service_completed_successfully}}}
   migrate: {image: app, links: ["db:sql"], depends_on: {db: {condition: service_healthy}}}
-  db: {image: app}
+  db: {image: app, restart: "on-failure:2", healthcheck: {interval: 1m0.5s}}
   debug: {image: app, profiles: [debug]}
 """);
 
@@ -286,10 +289,20 @@ services:
                 .map(service -> service.name)
                 .containsExactly("db", "migrate");
         assertThat(file.services().getLast().aliases).containsExactly("sql");
-        assertThat(image(file, "db").healthcheck()).containsExactly("ping");
-        assertThat(image(file, "db").likelyPorts()).containsExactly(80);
-        assertThat(image(file, "worker").healthcheck()).isEmpty();
-        assertThat(image(file, "worker").likelyPorts()).isEmpty();
+        Lifecycle db = image(file, "db").lifecycle();
+        assertThat(db.healthCheck())
+                .isEqualTo(
+                        new HealthCheck(
+                                List.of("ping"),
+                                new HealthCheck.Timing(
+                                        60_500_000_000L, 30_000_000_000L, 0, 5_000_000_000L, 9),
+                                true));
+        assertThat(db.ports()).isEmpty();
+        assertThat(db.restart()).isEqualTo(new RestartPolicy(false, 2));
+        Lifecycle worker = image(file, "worker").lifecycle();
+        assertThat(worker.dependencies()).hasToString("{migrate=READY}");
+        assertThat(worker.healthCheck()).isNull();
+        assertThat(worker.ports()).isNull();
     }
 
     @Test
@@ -303,7 +316,7 @@ services:
 """)
                                 .notHonoured()
                                 .orElseThrow())
-                .endsWith(": the volume /run/engine.sock (a); restart (a); privileged (b)");
+                .endsWith(": the volume /run/engine.sock (a); privileged (b)");
     }
 
     @Test

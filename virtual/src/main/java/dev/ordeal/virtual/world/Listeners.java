@@ -24,6 +24,16 @@ final class Listeners {
         List.copyOf(all).stream().filter(each -> each.node.equals(node)).forEach(this::remove);
     }
 
+    List<Integer> publicPorts(Host host) {
+        return all.stream()
+                .filter(each ->
+                        each.node.host == host && !each.local.getAddress().isLoopbackAddress())
+                .map(each -> each.local.getPort())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /// Whether nobody else can listen at an address.
     boolean isTaken(Host host, Binding wanted) {
         return at(host, wanted).stream()

@@ -176,6 +176,11 @@ public final class Network {
         return listener;
     }
 
+    /// The TCP ports on which a machine listens for others.
+    public List<Integer> listeningPorts(Host host) {
+        return listeners.publicPorts(host);
+    }
+
     public void unlisten(Listener listener) {
         listeners.remove(listener);
     }

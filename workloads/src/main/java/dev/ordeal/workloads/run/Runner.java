@@ -186,7 +186,10 @@ public final class Runner {
 
     private void nodeFailed(NemesisEvent.NodeFailed failure) {
         recorder.add(failure::at);
-        if (phase == RunPhase.START && failure.hasEnded() && endedAtStart == null) {
+        if (phase == RunPhase.START
+                && failure.hasEnded()
+                && !failure.isRoutine()
+                && endedAtStart == null) {
             endedAtStart = failure.at(scheduler.nanos());
         }
     }
@@ -286,7 +289,11 @@ public final class Runner {
         String problem = "the cluster started but did not answer " + what;
         if (endedAtStart != null) {
             throw new RunException(
-                    "%s: %s; %s".formatted(problem, endedAtStart.sentence(), clients.failures()));
+                    "%s: %s; %s"
+                            .formatted(
+                                    problem,
+                                    endedAtStart.sentence(),
+                                    clients.failures() + cluster.explainStart()));
         }
         throw new RunException.Unanswered(
                 "%s within %s s (--start-timeout): %s"

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionException;
 public final class Failure {
     private Failure() {}
 
+    /// Only [details][ClusterException#DETAIL] follow on lines of their own.
     public static String inOneLine(Throwable failure) {
         Throwable cause = unwrapped(failure);
         return switch (cause) {
@@ -29,8 +30,16 @@ public final class Failure {
             case IOException io -> oneLine(String.valueOf(io.getMessage())) + ": is the disk full?";
             case OutOfMemoryError memory ->
                     "out of memory: give the JVM more, for example with JAVA_TOOL_OPTIONS=-Xmx4g";
-            default -> cause.getMessage() == null ? cause.toString() : oneLine(cause.getMessage());
+            default ->
+                    cause.getMessage() == null ? cause.toString() : withDetails(cause.getMessage());
         };
+    }
+
+    private static String withDetails(String message) {
+        int details = message.indexOf(ClusterException.DETAIL);
+        return details < 0
+                ? oneLine(message)
+                : oneLine(message.substring(0, details)) + message.substring(details);
     }
 
     /// The location of the details, ` (details: FILE)`; empty if the message of the failure was written for users.

@@ -37,6 +37,10 @@ public record RootFs(
 
     public record Owner(int uid, int gid) {}
 
+    public RootFs withUser(Credentials other) {
+        return new RootFs(overlays, root, mounts, owners, other);
+    }
+
     /// Who owns a file before any program has changed that.
     public Owner owner(String path) {
         for (String name = path; !name.isEmpty(); name = name.substring(0, name.lastIndexOf('/'))) {

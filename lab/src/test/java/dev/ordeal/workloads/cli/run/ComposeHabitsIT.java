@@ -1,0 +1,216 @@
+package dev.ordeal.workloads.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.NewJvm;
+import dev.ordeal.results.record.Folders;
+import dev.ordeal.systems.fetch.Commands;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What real compose files rely on at the start and after exits, on an image of a static busybox. It needs no engine.
+@Tag("nightly")
+@Timeout(900)
+final class ComposeHabitsIT {
+    private static final String NO_FAULTS = "--faults none --time 3s";
+
+    @TempDir private static Path shared;
+    @TempDir private Path project;
+
+    /// The command `serve` of the image answers with the file `/tmp/index.html`.
+    @BeforeAll
+    static void saveImage() throws IOException {
+        String script =
+"""
+mkdir -p root/bin root/etc
+cp "$(command -v busybox)" root/bin
+for name in $(busybox --list | grep -vx busybox); do ln -s busybox "root/bin/$name"; done
+printf '#!/bin/sh\\n[ -z "$1" ] || echo "$1" >/tmp/index.html\\nexec httpd -f -p 0.0.0.0:80 -h /tmp\\n' >root/bin/serve
+chmod +x root/bin/serve
+tar -cf layer.tar -C root .
+printf '{"os": "linux", "architecture": "%s", "config": {"Cmd": ["serve", "right"]}, "rootfs": {"diff_ids": ["sha256:%s"]}}' \\
+  "$0" "$(sha256sum layer.tar | cut -c -64)" >config.json
+echo '[{"Config": "config.json", "RepoTags": ["box:latest"], "Layers": ["layer.tar"]}]' >manifest.json
+tar -cf box.tar layer.tar config.json manifest.json
+rm -r root
+""";
+        String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
+        String unused = Commands.run(List.of("sh", "-ec", script, architecture), shared);
+    }
+
+    /// JUnit would warn of each link in an image.
+    @AfterAll
+    static void deleteCache() throws IOException {
+        Folders.delete(shared.resolve("cache"));
+    }
+
+    private String run(String flags, String compose) throws Exception {
+        Files.writeString(project.resolve("compose.yaml"), compose);
+        Files.writeString(
+                project.resolve("ordeal.yaml"),
+"""
+name: habits
+compose: {file: compose.yaml, nodes: [web], images: [%s]}
+ports: {client: 80}
+operations: {page: {http: GET /, ok: [200 right]}}
+"""
+                        .formatted(shared.resolve("box.tar")));
+        return ordeal(
+                "run operations --system ordeal.yaml --cluster virtual --seed 1 --rate 5 " + flags);
+    }
+
+    private String ordeal(String line) throws Exception {
+        return NewJvm.ordeal(
+                project,
+                Map.of("XDG_CACHE_HOME", shared.resolve("cache").toString()),
+                List.of(line.split(" ")));
+    }
+
+    private String recorded(String file) throws IOException {
+        return Files.readString(project.resolve("results/latest").resolve(file));
+    }
+
+    @Test
+    void policiesRestartServicesAtTheStartAndAfterFaults() throws Exception {
+        assertThat(
+                        run(
+                                "--faults kill:store,kill:worker,pause:worker,kill --time 30s",
+"""
+services:
+  store: {image: box, command: sh -c 'sleep 2; exec serve right', expose: [80], restart: always}
+  migrate: {image: box, command: wget -qO- store, restart: on-failure}
+  web:
+    image: box
+    depends_on: {migrate: {condition: service_completed_successfully}}
+  worker: {image: box, command: sh -ec 'while true; do wget -qO- store; sleep 0.2; done', restart: unless-stopped}
+  seed: {image: box, command: echo seeded}
+"""))
+                .endsWith("exit code 0");
+
+        assertThat(recorded("verdict.json"))
+                .containsPattern("worker was restarted \\d+ times")
+                .contains("seed completed")
+                .doesNotContain("store was restarted");
+        assertThat(recorded("nodes/seed/node.log")).containsOnlyOnce("seeded");
+        assertThat(ordeal("replay results/latest")).contains("the replay is the same");
+    }
+
+    @Test
+    void aPolicyHidesNeitherCrashesNorALoop() throws Exception {
+        assertThat(
+                        run(
+                                "--faults kill:web --time 6s",
+"""
+x-worker: &worker
+  image: box
+  restart: always
+  depends_on: [web]
+  entrypoint: [sh, -c, '[ -f /tmp/broken ] && exit 3; while wget -qO- web; do sleep 0.1 && [ ! -f /tmp/once ] || sleep 999; done; touch /tmp/once; eval "$$0"']
+services:
+  web: {image: box}
+  panics: {<<: *worker, command: ['echo "panic: nil map"; exit 2']}
+  asserts: {<<: *worker, command: ['echo AssertionError; exit 1']}
+  crashes: {<<: *worker, command: ["sh -c 'kill -SEGV $$$$'; exit $$?"]}
+  loops: {<<: *worker, command: ['touch /tmp/broken; exit 3']}
+"""))
+                .endsWith("exit code 1");
+
+        assertThat(recorded("verdict.json"))
+                .contains(
+                        "panics ended by itself",
+                        "asserts ended by itself",
+                        "crashes ended by itself: exit code 139",
+                        "loops ended by itself: exit code 3, it keeps exiting after healing");
+    }
+
+    @Test
+    void anErrorExitWithoutAFaultIsAFinding() throws Exception {
+        assertThat(
+                        run(
+                                NO_FAULTS,
+"""
+services:
+  web: {image: box}
+  worker: {image: box, command: sh -c 'sleep 2; exit 1', restart: always}
+"""))
+                .contains("worker ended by itself: exit code 1")
+                .endsWith("exit code 1");
+    }
+
+    @Test
+    void eachServiceWaitsOnlyForItsOwnDependencies() throws Exception {
+        assertThat(
+                        run(
+                                NO_FAULTS,
+"""
+services:
+  slow:
+    image: box
+    command: sh -c 'sleep 75; exec serve'
+    expose: [80]
+    healthcheck: {test: 'printf x >>/tmp/index.html; wget -qO- 127.0.0.1', interval: 20s, retries: 5}
+  late:
+    image: box
+    command: sh -ec '[ $$(wget -qO- slow) = xxxx ]; exec serve'
+    depends_on: {slow: {condition: service_healthy}}
+    healthcheck: {test: [CMD, curl], interval: 1s}
+    post_start:
+      - {command: [sh, -ec, '[ $$(id -u) = 7 ]; echo $$WORD >index.html'], user: "7", working_dir: /tmp, environment: [WORD=right]}
+  web: {image: box, command: sh -c 'until wget -qO /tmp/index.html late 2>/dev/null; do sleep 5; done; exec serve'}
+"""))
+                .contains("late is unhealthy, but no service waits for that")
+                .endsWith("exit code 0");
+    }
+
+    @Test
+    void aFailedStartIsExplained() throws Exception {
+        assertThat(
+                        run(
+                                NO_FAULTS,
+"""
+services:
+  db: {image: box, healthcheck: {test: 'echo no tables; exit 1', interval: 10s}}
+  web: {image: box, depends_on: {db: {condition: service_healthy}}}
+  agent: {image: box, command: sh -c 'echo no device; echo bye; exit 1', restart: always, privileged: true}
+"""))
+                .contains(
+                        "db is not ready after 60 s: its health check ended with exit code 1: no tables",
+                        "agent (it keeps exiting",
+                        "no device\n  |     bye\n",
+                        "privileged (agent)")
+                .endsWith("exit code 255");
+    }
+
+    @Test
+    void aProjectOfSeveralFilesHasUpTo64Services() throws Exception {
+        StringBuilder parts =
+                new StringBuilder(
+                        "services:\n  2%s: &part {image: box}\n".formatted("-long".repeat(14)));
+        for (int i = 0; i < 62; i++) {
+            parts.append("  part%s: *part\n".formatted(i));
+        }
+        Files.writeString(project.resolve("parts.yaml"), parts);
+        Files.writeString(
+                project.resolve("compose.override.yaml"),
+                "services: {web: {command: serve right}}");
+
+        assertThat(
+                        run(
+                                "--faults kill,partition --time 6s",
+"""
+include: [parts.yaml]
+services:
+  web: {extends: {file: parts.yaml, service: part0}, command: serve wrong}
+"""))
+                .endsWith("exit code 0");
+    }
+}

@@ -1,0 +1,28 @@
+package dev.ordeal.nemesis.cluster;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.FromImages;
+import dev.ordeal.nemesis.system.Lifecycle;
+import dev.ordeal.nemesis.system.Shell;
+import java.io.IOException;
+import java.util.List;
+
+/// What a [NodeHost] offers in addition if it runs nodes [from images][FromImages].
+public interface ContainerHost {
+    /// The TCP ports on which the node listens for other machines. The node does not notice the question.
+    List<Integer> listeningPorts(NodeId node);
+
+    /// Of a node that has exited.
+    int exitCode(NodeId node);
+
+    /// Runs a job until it succeeds or its restart policy gives up. Does nothing if it has run before.
+    ///
+    /// @throws ClusterException if it fails
+    void runOnce(FromImages.Job job);
+
+    /// Runs a hook in a node, and adds its output to the node's log.
+    Shell.Exit run(NodeId node, Lifecycle.Hook hook) throws IOException;
+
+    /// Adds a sentence to the notes under the verdict.
+    void note(String sentence);
+}
