@@ -41,13 +41,48 @@ record Engine(String program, ImageCache cache) {
         }
     }
 
-    /// Builds an image, or pulls it if the engine lacks it, and returns its id in the cache.
+    /// Builds an image if its inputs have changed, or pulls it if the engine lacks it, and returns its id in the cache.
     String fetch(ImageSource source, Consumer<String> notes) throws IOException {
         ImageSource.Build build = source.build();
-        if (build != null) {
-            notes.accept("building the image of " + source.service());
+        // Released compose files often keep `build`, although they come without the sources.
+        if (build == null || (!Files.exists(build.dockerfile()) && !source.name().isEmpty())) {
+            if (build != null) {
+                notes.accept(
+                        "there is no %s, so %s runs the image %s"
+                                .formatted(build.dockerfile(), source.service(), source.name()));
+            }
+            return unpacked(pulled(source.name(), notes), source, notes);
         }
-        String inEngine = build == null ? pulled(source.name(), notes) : built(build);
+        Optional<String> inputs = inputsOf(build);
+        Optional<String> earlier =
+                inputs.isPresent() ? cache.recall(inputs.get()) : Optional.empty();
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        notes.accept("building the image of " + source.service());
+        String id = unpacked(built(build), source, notes);
+        // A file that was saved during the build may or may not be in the image.
+        if (inputs.isPresent() && inputs.equals(inputsOf(build))) {
+            cache.remember(inputs.get(), id);
+        }
+        return id;
+    }
+
+    /// Empty if they cannot be read; then the build says what is wrong.
+    private Optional<String> inputsOf(ImageSource.Build build) {
+        try {
+            return BuildInputs.digest(
+                    build,
+                    run(List.of("images", "--format", "{{.Repository}}:{{.Tag}} {{.ID}}"))
+                            .lines()
+                            .toList());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private String unpacked(String inEngine, ImageSource source, Consumer<String> notes)
+            throws IOException {
         Optional<String> known = cache.recall(inEngine);
         if (known.isPresent()) {
             return known.get();
