@@ -3,58 +3,50 @@ package dev.ordeal.workloads.cli.init;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.systems.compose.ComposeFile;
 import dev.ordeal.systems.compose.ComposeService;
+import dev.ordeal.systems.compose.FrontCandidate;
 import dev.ordeal.systems.compose.ProjectFiles;
 import dev.ordeal.systems.yaml.ComposedServices;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /// The description that `init --from` writes for a compose file.
 final class ComposeDraft {
-    /// Of databases and brokers, which an application's clients do not call.
-    private static final Set<Integer> PORTS_OF_STORES =
-            Set.of(
-                    1433, 2181, 2379, 3306, 4222, 5432, 5672, 6379, 9042, 9092, 9200, 11211, 26257,
-                    27017);
-
+    private static final int MAX_CANDIDATES = 8;
     private static final int USUAL_PORT = 8000;
+
+    /// What tells copies of a service apart: `node1`, `api-b`.
+    private static final String NUMBERING = "([-_]?\\d+|[-_][a-z])$";
 
     private final Path path;
     private final ComposeFile file;
     private final List<String> called;
+    private final List<FrontCandidate> candidates;
     private final Optional<Integer> port;
 
-    /// Clients probably call the service with a port that needs most others, and those that are like it.
+    /// Clients probably call the first candidate, and the services that are like it.
     ComposeDraft(Path path) {
         this.path = path.toAbsolutePath().normalize();
         file = ComposedServices.read(ProjectFiles.around(path, System.getenv()), List.of());
-        List<ComposeService> services =
-                file.services().stream().filter(service -> !file.isJob(service)).toList();
-        ComposeService front =
-                services.stream()
-                        .max(
-                                Comparator.<ComposeService, Boolean>comparing(
-                                                service -> !service.ports.isEmpty())
-                                        .thenComparing(service ->
-                                                Collections.disjoint(
-                                                        service.ports, PORTS_OF_STORES))
-                                        .thenComparingInt(service -> file.awaitedBy(service).size())
-                                        .thenComparing(service -> service.image.build() != null))
-                        .orElseThrow(() ->
-                                new WrongArgument(
-                                        "%s starts no service: set COMPOSE_PROFILES", path));
-        port = front.ports.stream().findFirst();
+        candidates = FrontCandidate.ranked(file);
+        WrongArgument.when(
+                candidates.isEmpty(), "%s starts no service: set COMPOSE_PROFILES", path);
+        ComposeService front = candidates.getFirst().service();
+        port = candidates.getFirst().ports().stream().findFirst();
         called =
-                services.stream()
+                candidates.stream()
+                        .map(FrontCandidate::service)
                         .filter(service ->
                                 service.equals(front)
-                                        || (port.isPresent()
+                                        || (service.name
+                                                        .replaceFirst(NUMBERING, "")
+                                                        .equals(
+                                                                front.name.replaceFirst(
+                                                                        NUMBERING, ""))
                                                 && service.ports.equals(front.ports)
                                                 && service.image.key().equals(front.image.key())))
                         .map(service -> service.name)
@@ -87,6 +79,34 @@ final class ComposeDraft {
                                 String.join(" and ", called),
                                 port.orElse(USUAL_PORT),
                                 port.isEmpty() ? ", which the file does not name" : "");
-        return Stream.concat(Stream.of(guess), file.notHonoured().stream()).toList();
+        List<String> notes = new ArrayList<>();
+        if (file.files().size() > 1) {
+            notes.add(
+                    "the project is "
+                            + file.files().stream()
+                                    .map(each ->
+                                            Path.of("")
+                                                    .toAbsolutePath()
+                                                    .relativize(each.toAbsolutePath())
+                                                    .toString())
+                                    .collect(Collectors.joining(", ")));
+        }
+        notes.add(guess);
+        notes.add("the candidates, the most likely one first:");
+        candidates.stream().limit(MAX_CANDIDATES).map(ComposeDraft::line).forEach(notes::add);
+        if (candidates.size() > MAX_CANDIDATES) {
+            notes.add("  and %s more".formatted(candidates.size() - MAX_CANDIDATES));
+        }
+        file.notHonoured().ifPresent(notes::add);
+        return notes;
+    }
+
+    private static String line(FrontCandidate candidate) {
+        String ports =
+                candidate.ports().stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return "  "
+                + candidate.service().name
+                + ": "
+                + (ports.isEmpty() ? "no port in the file" : ports);
     }
 }

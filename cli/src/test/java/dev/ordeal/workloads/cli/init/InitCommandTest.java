@@ -93,6 +93,26 @@ services:
     }
 
     @Test
+    void ranksTheApplicationAboveItsToolsAndShowsTheCandidates() throws IOException {
+        Path compose =
+                Files.writeString(
+                        folder.resolve("compose.yml"),
+"""
+services:
+  admin: {image: dpage/pgadmin4, ports: ["5050:80"], depends_on: [forge]}
+  edge: {image: traefik, ports: ["443:443", "80:80"], volumes: ["./docker.sock:/var/run/docker.sock"]}
+  forge: {image: forge, expose: [22], labels: [traefik.http.services.forge.loadbalancer.server.port=3100]}
+""");
+
+        assertThat(init("--from", compose.toString(), folder.toString())).isZero();
+
+        assertThat(out.toString())
+                .contains(
+                        "call forge at port 3100",
+                        "  forge: 3100, 22\n  admin: 80\n  edge: 80, 443\n");
+    }
+
+    @Test
     void aWrongComposeFileGetsNoDescription() throws IOException {
         Path compose = Files.writeString(folder.resolve("compose.yml"), "services: {api: {}}");
 
