@@ -176,12 +176,24 @@ public final class ComposeService {
         }
         if (build.isMap()) {
             ignoreOthers(
-                    build, "build.", Set.of("context", "dockerfile", "args", "target", "network"));
+                    build,
+                    "build.",
+                    Set.of(
+                            "context",
+                            "dockerfile",
+                            "dockerfile_inline",
+                            "args",
+                            "target",
+                            "network"));
         }
         Path context = build.orUnder("context").path();
+        Value inline = build.option("dockerfile_inline");
         return new ImageSource.Build(
                 context,
-                context.resolve(build.option("dockerfile").textOr("Dockerfile")).normalize(),
+                inline.exists()
+                        ? InlineFile.of(inline.text(), 0444, inline)
+                        : context.resolve(build.option("dockerfile").textOr("Dockerfile"))
+                                .normalize(),
                 options);
     }
 

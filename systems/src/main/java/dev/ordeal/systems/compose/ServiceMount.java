@@ -105,17 +105,33 @@ record ServiceMount(
 
     private static ServiceMount ofFile(Value entry, Value definitions, String directory) {
         String name = entry.orUnder("source").text();
-        Value file = definitions.get(name).get("file");
-        Path source = path(file.directory(), file.text());
+        Path source = sourceOf(definitions.get(name), entry.option("mode").textOr("0444"));
         if (!Files.isRegularFile(source)) {
             entry.problem(
-                    "in virtual time, " + name + " needs the key file, with a file that is there");
+                    name + " needs a file that is there, a content, or a variable that is set");
         }
         return new ServiceMount(
                 Kind.READ_ONLY,
                 source,
                 "",
                 Path.of(directory).resolve(entry.option("target").textOr(name)).toString());
+    }
+
+    private static Path sourceOf(Value definition, String mode) {
+        Value content = definition.get("content");
+        String text =
+                content.exists()
+                        ? content.text()
+                        : definition.variable(definition.get("environment").text());
+        Value file = definition.get("file");
+        return text == null
+                ? path(file.directory(), file.text())
+                : InlineFile.of(
+                        text,
+                        mode.matches("(0o?)?[0-7]{3}")
+                                ? Integer.parseInt(mode.replace("o", ""), 8)
+                                : 0444,
+                        definition);
     }
 
     private static Path path(Path here, String typed) {

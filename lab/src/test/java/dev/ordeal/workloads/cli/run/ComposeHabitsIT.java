@@ -140,7 +140,9 @@ services:
 """
 services:
   web: {image: box}
-  worker: {image: box, command: sh -c 'sleep 2; exit 1', restart: always}
+  worker: {image: box, command: sh /work, configs: [work], restart: always}
+configs:
+  work: {content: sleep 2; exit 1}
 """))
                 .contains("worker ended by itself: exit code 1")
                 .endsWith("exit code 1");
