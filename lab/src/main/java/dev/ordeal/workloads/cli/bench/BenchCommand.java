@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
             UndecidedBench.class,
             SimBench.class,
             VirtualBench.class,
+            ExploreBench.class,
             WorkBench.class
         })
 public final class BenchCommand {}

@@ -1,0 +1,35 @@
+package dev.ordeal.workloads.search.guided;
+
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.workloads.search.Search;
+import dev.ordeal.workloads.session.ExitCode;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Measures the guided search. It makes the tries of an [Exploration], without a journal, a triage or a record.
+public final class FirstViolation {
+    private FirstViolation() {}
+
+    /// The number of tries up to and including the first violated one; empty if there is none.
+    ///
+    /// @throws ClusterException if the system does not run at all
+    public static OptionalInt triesTo(Space space, int maxTries) throws InterruptedException {
+        GuidedPlans plans = new GuidedPlans(space);
+        AtomicBoolean isFound = new AtomicBoolean();
+        new Search(space.base().cluster())
+                .atMost(maxTries)
+                .run(
+                        plans,
+                        TryResult::of,
+                        result -> {
+                            Observation seen = result.observation();
+                            if (plans.tries() == 0 && seen.result() == ExitCode.FAILED) {
+                                throw new ClusterException(seen.sentence());
+                            }
+                            plans.learn(plans.delta(seen));
+                            isFound.set(seen.result() == ExitCode.VIOLATED);
+                            return !isFound.get();
+                        });
+        return isFound.get() ? OptionalInt.of(plans.tries()) : OptionalInt.empty();
+    }
+}
