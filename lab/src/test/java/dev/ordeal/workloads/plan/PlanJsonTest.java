@@ -205,6 +205,8 @@ final class PlanJsonTest {
         String text = PlanJson.write(scenario);
 
         assertThat(text).hasSizeLessThan(3_000);
+        assertThat(PlanJson.write(scenario.withDemands(List.copyOf(scenario.plan().demands()))))
+                .isEqualTo(text);
         assertThat(PlanJson.read(text)).isEqualTo(scenario);
         assertThat(PlanJson.write(PlanJson.read(text))).isEqualTo(text);
     }
