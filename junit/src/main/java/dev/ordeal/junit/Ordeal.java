@@ -58,15 +58,15 @@ public final class Ordeal {
     final List<SystemOrdeal> systems = new ArrayList<>();
     final List<Chaos> chaos = new ArrayList<>();
     private final List<String> allowed = new ArrayList<>();
-    private final @Nullable String plan;
+    private final @Nullable Path plan;
     private int clients = 4;
     private Length length = Length.USUAL;
 
     /// Whether the test runs in virtual time, where it has no nodes.
     private final boolean alone;
 
-    /// @param plan the text of a plan for a [SystemOrdeal]; null: the seed makes the plan
-    Ordeal(long seed, Path folder, @Nullable String plan, boolean alone) {
+    /// @param plan the file of a finding for a [SystemOrdeal]; null: the seed makes the plan
+    Ordeal(long seed, Path folder, @Nullable Path plan, boolean alone) {
         this.alone = alone;
         this.recorder = new Recorder(alone);
         this.seed = seed;
@@ -141,8 +141,12 @@ public final class Ordeal {
 
     /// Describes a test of a whole replicated system, which must then be [run][SystemOrdeal#run()].
     public SystemOrdeal system(TestedSystem system) {
+        return system(system, null);
+    }
+
+    private SystemOrdeal system(TestedSystem system, @Nullable Path description) {
         refuseNodes();
-        SystemOrdeal ordeal = new SystemOrdeal(system, seed, folder, plan);
+        SystemOrdeal ordeal = new SystemOrdeal(system, description, seed, folder, plan);
         systems.add(ordeal);
         return ordeal;
     }
@@ -150,7 +154,7 @@ public final class Ordeal {
     /// The same for a system that an `ordeal.yaml` describes.
     public SystemOrdeal system(Path yaml) {
         var wrong = new IllegalArgumentException(yaml + " is no description of a system");
-        return system(Systems.named(yaml.toString()).orElseThrow(() -> wrong));
+        return system(Systems.named(yaml.toString()).orElseThrow(() -> wrong), yaml);
     }
 
     /// Starts Java programs as the nodes of a [repeatable][OrdealTest#repeatable()] test. Each is a process with its own classes, static

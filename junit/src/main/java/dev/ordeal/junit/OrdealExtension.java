@@ -8,6 +8,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.workloads.regression.Retest;
 import dev.ordeal.workloads.session.JudgedRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,7 +69,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         int count = wanted.map(Integer::valueOf).orElse(test.seeds());
         long first = test.firstSeed();
         List<TestTemplateInvocationContext> invocations = new ArrayList<>();
-        for (Map.Entry<String, String> plan : seeds.plans().entrySet()) {
+        for (Map.Entry<String, Path> plan : seeds.plans().entrySet()) {
             invocations.add(
                     new Invocation(test, seeds, failures, first, plan.getKey(), plan.getValue()));
         }
@@ -85,7 +86,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             AtomicInteger failures,
             long seed,
             @Nullable String plan,
-            @Nullable String planText)
+            @Nullable Path planFile)
             implements TestTemplateInvocationContext {
         @Override
         public String getDisplayName(int invocationIndex) {
@@ -95,7 +96,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         @Override
         public List<Extension> getAdditionalExtensions() {
             Path folder = emptied(seeds.folder(getDisplayName(0).replace(' ', '-')));
-            Ordeal ordeal = new Ordeal(seed, folder, planText, false);
+            Ordeal ordeal = new Ordeal(seed, folder, planFile, false);
             if (!test.model().isEmpty()) {
                 ordeal.expect(test.model());
             }
@@ -207,12 +208,26 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         }
 
         private void judge(ExtensionContext context, SystemOrdeal system) {
+            Retest.Result retested = system.retested;
+            if (retested != null && retested.finding().isEmpty()) {
+                String sentence = retested.sentence();
+                if (retested.answer() == Retest.Answer.COULD_NOT_TELL) {
+                    HistoryAssert.require(
+                            new Verdict.Undecided(sentence),
+                            invocation.test().undecided(),
+                            name + ": " + sentence);
+                }
+                context.publishReportEntry(name, sentence);
+                return;
+            }
             JudgedRun judged = system.judged;
             if (judged == null) {
                 throw new AssertionFailedError(
                         "the ordeal of a system was described, but never run: end it with .run()");
             }
-            String sentence = judged.text().strip();
+            String sentence =
+                    (retested == null ? "" : retested.sentence() + System.lineSeparator())
+                            + judged.text().strip();
             decide(context, judged, sentence, "report:    %s%n".formatted(judged.report()));
         }
 

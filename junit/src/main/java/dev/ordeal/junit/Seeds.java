@@ -54,8 +54,8 @@ record Seeds(Class<?> owner, String method, Path build) {
     }
 
     /// The plans of the corpus by name: the files `ordeal/CLASS.METHOD/NAME.json` among the test resources.
-    SortedMap<String, String> plans() {
-        SortedMap<String, String> plans = new TreeMap<>();
+    SortedMap<String, Path> plans() {
+        SortedMap<String, Path> plans = new TreeMap<>();
         URL folder = owner.getClassLoader().getResource("ordeal/" + test());
         if (folder == null || !folder.getProtocol().equals("file")) {
             return plans;
@@ -63,7 +63,7 @@ record Seeds(Class<?> owner, String method, Path build) {
         try (Stream<Path> files = Files.list(Path.of(folder.toURI()))) {
             for (Path file : files.filter(one -> one.toString().endsWith(".json")).toList()) {
                 String name = file.getFileName().toString();
-                plans.put(name.substring(0, name.length() - 5), Files.readString(file));
+                plans.put(name.substring(0, name.length() - 5), file);
             }
             return plans;
         } catch (IOException e) {

@@ -1,26 +1,28 @@
 package dev.ordeal.junit;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
+import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.FaultPace;
-import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.regression.Regression;
+import dev.ordeal.workloads.regression.RegressionFile;
+import dev.ordeal.workloads.regression.Retest;
 import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.RunOrigin;
+import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
 import java.nio.file.Path;
@@ -33,9 +35,10 @@ import org.jspecify.annotations.Nullable;
 /// record is judged.
 public final class SystemOrdeal {
     private final TestedSystem system;
+    private final @Nullable Path description;
     private final long seed;
     private final Path folder;
-    private final @Nullable String plan;
+    private final @Nullable Path plan;
     private String workload = "register";
     private String faults = "none";
     private Duration time = Duration.ofSeconds(10);
@@ -48,10 +51,18 @@ public final class SystemOrdeal {
     private ClusterKind cluster = RunDefaults.CLUSTER;
     private final List<String> allowed = new ArrayList<>();
     @Nullable JudgedRun judged;
+    Retest.@Nullable Result retested;
 
-    /// @param plan the text of a plan to carry out instead of the seed's; null: none
-    SystemOrdeal(TestedSystem system, long seed, Path folder, @Nullable String plan) {
+    /// @param description of the system; null if the test has created it
+    /// @param plan the file of a finding to retest instead of running the seed; null: none
+    SystemOrdeal(
+            TestedSystem system,
+            @Nullable Path description,
+            long seed,
+            Path folder,
+            @Nullable Path plan) {
         this.system = system;
+        this.description = description;
         this.seed = seed;
         this.folder = folder;
         this.plan = plan;
@@ -134,6 +145,10 @@ public final class SystemOrdeal {
     public void run() {
         String name = Instances.add(system);
         try {
+            if (plan != null) {
+                retest(plan, name);
+                return;
+            }
             Scenario scenario = scenario(name);
             judged =
                     Executor.of(scenario)
@@ -150,10 +165,6 @@ public final class SystemOrdeal {
     }
 
     private Scenario scenario(String name) {
-        String text = plan;
-        if (text != null) {
-            return PlanJson.read(of(text, name));
-        }
         String problem = "there is no workload \"" + workload + "\"";
         RunSpec spec =
                 new RunSpec(
@@ -179,29 +190,51 @@ public final class SystemOrdeal {
         return Scenario.of(spec, conditions).with(RunPlan.of(spec, OperationMix.NONE, pace));
     }
 
-    private static String of(String text, String name) {
-        try {
-            JsonNode json = new ObjectMapper().readTree(text);
-            if (json.path("spec") instanceof ObjectNode spec) {
-                spec.put("system", name);
-            }
-            return json.toString();
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("this is not a plan: " + e.getOriginalMessage(), e);
+    private void retest(Path file, String instanceName) {
+        Regression finding = RegressionFile.read(file, stored -> nameFor(stored, instanceName));
+        // Real nodes can use the very instance that the test has configured.
+        boolean usesInstance =
+                description == null && !Executor.of(finding.plan()).isDeterministic();
+        Scenario stored = usesInstance ? finding.plan().of(instanceName) : finding.plan();
+        if (stored.spec().cluster().isVirtual() && stored.spec().system().equals(instanceName)) {
+            throw new IllegalArgumentException(
+                    file
+                            + " runs in virtual time, in another process, which must find the system: use ordeal.system(Path) with its ordeal.yaml, or list its class in META-INF/services");
         }
+        Retest retest = new Retest(folder, new Cancellation());
+        if (usesInstance && system instanceof AutoCloseable) {
+            retest.atMost(1); // Its first cluster closes it.
+        }
+        try {
+            retested = retest.run(finding.with(stored.withRules(stored.rules().allowing(allowed))));
+            judged = retested.finding().map(Confirmed::judged).orElse(null);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClusterException("the retest of " + file + " was interrupted", e);
+        }
+    }
+
+    /// Prefers a name by which other processes find the system.
+    private String nameFor(String stored, String instanceName) {
+        if (description != null) {
+            return description.toString();
+        }
+        boolean isSame =
+                !RunOrigin.isDescription(stored)
+                        && Systems.named(stored)
+                                .filter(named -> named.getClass() == system.getClass())
+                                .isPresent();
+        return isSame ? stored : instanceName;
     }
 
     /// The scenario with the faults that the cluster can inject: a kind is short for all its variants that are possible there.
     private Scenario possible(Scenario scenario, Cluster nodes) {
         RunSpec spec = scenario.spec();
-        List<Fault> possible = spec.faults();
-        if (plan == null) {
-            possible =
-                    Faults.parse(
-                            faults,
-                            fault -> nodes.whyUnsupported(fault).isEmpty(),
-                            system.services(system.usualNodes()));
-        }
+        List<Fault> possible =
+                Faults.parse(
+                        faults,
+                        fault -> nodes.whyUnsupported(fault).isEmpty(),
+                        system.services(system.usualNodes()));
         for (Fault fault : possible) {
             nodes.whyUnsupported(fault)
                     .ifPresent(why -> {

@@ -20,8 +20,10 @@ import dev.ordeal.workloads.cli.results.ResultsCommand;
 import dev.ordeal.workloads.cli.results.ServeCommand;
 import dev.ordeal.workloads.cli.results.TimingCommand;
 import dev.ordeal.workloads.cli.run.ExploreCommand;
+import dev.ordeal.workloads.cli.run.KeepCommand;
 import dev.ordeal.workloads.cli.run.MergeCommand;
 import dev.ordeal.workloads.cli.run.ReplayCommand;
+import dev.ordeal.workloads.cli.run.RetestCommand;
 import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.run.ShrinkCommand;
 import dev.ordeal.workloads.cli.terminal.BinaryOutput;
@@ -76,6 +78,8 @@ public final class Main implements BinaryOutput {
         MergeCommand.class,
         ReplayCommand.class,
         ShrinkCommand.class,
+        KeepCommand.class,
+        RetestCommand.class,
         CheckCommand.class,
         VerifyCommand.class,
         TimingCommand.class,
@@ -107,6 +111,8 @@ public final class Main implements BinaryOutput {
             case "check" -> Optional.of(CheckCommand.class);
             case "run" -> Optional.of(RunCommand.class);
             case "explore" -> Optional.of(ExploreCommand.class);
+            case "keep" -> Optional.of(KeepCommand.class);
+            case "retest" -> Optional.of(RetestCommand.class);
             case "verify" -> Optional.of(VerifyCommand.class);
             default ->
                     CommandSource.sources().stream()

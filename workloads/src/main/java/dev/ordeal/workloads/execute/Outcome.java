@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.virtual.world.Event;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.sim.Coverage;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,19 @@ public record Outcome(
                 0,
                 Trace.NONE,
                 cut);
+    }
+
+    /// The outcome of a recorded run on real nodes.
+    public static Outcome ofRecord(
+            Scenario plan, RunRecord record, Judgement judgement, Cancellation cancellation) {
+        return new Outcome(
+                record,
+                judgement,
+                plan.plan().strikes(),
+                Coverage.of(record.history()),
+                record.history().endNanos(),
+                Trace.NONE,
+                cancellation.isCancelled() ? Cut.CANCELLED : null);
     }
 
     public History history() {

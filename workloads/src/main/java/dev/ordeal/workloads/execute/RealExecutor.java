@@ -10,7 +10,6 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Runner;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
-import dev.ordeal.workloads.sim.Coverage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,14 +30,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
                                 .adapting(LiveClusters::requireFaults);
                 Judgement judgement = record(session).judgement();
                 RunRecord record = JudgedRun.record(session.directory());
-                return new Outcome(
-                        record,
-                        judgement,
-                        plan.plan().strikes(),
-                        Coverage.of(record.history()),
-                        record.history().endNanos(),
-                        Outcome.Trace.NONE,
-                        cancellation.isCancelled() ? Outcome.Cut.CANCELLED : null);
+                return Outcome.ofRecord(plan, record, judgement, cancellation);
             } finally {
                 Folders.delete(results);
             }

@@ -27,7 +27,11 @@ public record Arrival(long atNanos, int slot, Operation operation, List<Retry> r
         return new Arrival(atNanos, slot, operation, others);
     }
 
-    Arrival by(int otherSlot) {
+    public Arrival at(long nanos) {
+        return new Arrival(nanos, slot, operation, retries);
+    }
+
+    public Arrival by(int otherSlot) {
         return new Arrival(atNanos, otherSlot, operation, retries);
     }
 

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter.NopIndenter;
 import com.fasterxml.jackson.core.util.Separators;
@@ -306,6 +307,19 @@ public final class PlanJson {
     }
 
     public static String write(Scenario scenario) {
+        return write(toTree(scenario));
+    }
+
+    /// Formats a plan, or a file that extends one.
+    public static String write(ObjectNode plan) {
+        try {
+            return lines(plan);
+        } catch (JacksonException e) {
+            throw new IllegalStateException("this plan cannot be written", e);
+        }
+    }
+
+    public static ObjectNode toTree(Scenario scenario) {
         RunPlan plan = scenario.plan();
         Optional<GeneratedDemands.Generator> generator =
                 GeneratedDemands.generatorOf(plan.demands(), scenario.spec().workload());
@@ -323,27 +337,28 @@ public final class PlanJson {
                         generator.isPresent() ? List.of() : plan.demands(),
                         generator.orElse(null),
                         plan.finalReads());
-        try {
-            ObjectNode tree = JSON.valueToTree(file);
-            tree.set("spec", OptionsJson.written(scenario.spec()));
-            if (!scenario.spec().cluster().hasDiskKinds()) {
-                tree.remove("disk");
-            }
-            if (scenario.rules().equals(RunRules.DEFAULT)) {
-                tree.remove("rules");
-            }
-            return lines(tree);
-        } catch (JacksonException e) {
-            throw new IllegalStateException("this plan cannot be written", e);
+        ObjectNode tree = JSON.valueToTree(file);
+        tree.set("spec", OptionsJson.written(scenario.spec()));
+        if (!scenario.spec().cluster().hasDiskKinds()) {
+            tree.remove("disk");
         }
+        if (scenario.rules().equals(RunRules.DEFAULT)) {
+            tree.remove("rules");
+        }
+        return tree;
     }
 
     /// Reads a scenario from the text of a `plan.json`.
     ///
     /// @throws IllegalArgumentException with a message of one line that names the problem and its place
     public static Scenario read(String text) {
+        return read(parse(text));
+    }
+
+    /// Reads a scenario from a [parsed][#parse] plan, which it modifies.
+    public static Scenario read(ObjectNode json) {
         try {
-            PlanFile it = JSON.treeToValue(completed(tree(text)), PlanFile.class);
+            PlanFile it = JSON.treeToValue(completed(json), PlanFile.class);
             Tuning tuning = SimulatedSystems.tuning(it.spec.system());
             Conditions conditions = ConditionsJson.read(it.conditions, tuning.getClass());
             RunPlan plan = new RunPlan(it.arrivals, it.strikes, demands(it), it.finalReads);
@@ -351,6 +366,15 @@ public final class PlanJson {
                     it.spec, conditions, it.deliveries, plan, it.disk, it.timing, it.rules);
         } catch (JacksonException e) {
             throw new IllegalArgumentException(problem(e), e);
+        }
+    }
+
+    /// Reads a field that another kind of file adds to a plan, as strictly as the plan itself.
+    public static <T> T readField(String name, JsonNode value, TypeReference<T> type) {
+        try {
+            return JSON.treeToValue(value, JSON.constructType(type));
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException(name + ": " + problem(e), e);
         }
     }
 
@@ -366,15 +390,15 @@ public final class PlanJson {
     }
 
     /// Adds what a plan leaves out: empty lists of retries, the default rules, and what older versions do not have.
-    private static JsonNode completed(JsonNode plan) {
-        ((ObjectNode) plan).putIfAbsent("disk", TextNode.valueOf(DiskKind.LENIENT.toString()));
+    private static JsonNode completed(ObjectNode plan) {
+        plan.putIfAbsent("disk", TextNode.valueOf(DiskKind.LENIENT.toString()));
         complete(plan.path("arrivals"), "retries", JSON.createArrayNode());
         complete(plan.path("strikes"), "moment", NullNode.instance);
         complete(plan.path("strikes"), "trigger", NullNode.instance);
-        ((ObjectNode) plan).putIfAbsent("timing", NullNode.instance);
-        ((ObjectNode) plan).putIfAbsent("demands", JSON.createArrayNode());
-        ((ObjectNode) plan).putIfAbsent("generatedDemands", NullNode.instance);
-        ((ObjectNode) plan).putIfAbsent("rules", JSON.valueToTree(RunRules.DEFAULT));
+        plan.putIfAbsent("timing", NullNode.instance);
+        plan.putIfAbsent("demands", JSON.createArrayNode());
+        plan.putIfAbsent("generatedDemands", NullNode.instance);
+        plan.putIfAbsent("rules", JSON.valueToTree(RunRules.DEFAULT));
         if (plan.path("spec") instanceof ObjectNode spec) {
             OptionsJson.complete(spec);
         }
@@ -404,10 +428,10 @@ public final class PlanJson {
     }
 
     /// The tree of a plan in a version that this class reads. The fields may have another meaning in another version.
-    private static JsonNode tree(String text) {
+    public static ObjectNode parse(String text) {
         JsonNode plan;
         try {
-            plan = JSON.readTree(text);
+            plan = JSON.readTree(text.startsWith("\uFEFF") ? text.substring(1) : text);
         } catch (JacksonException e) {
             throw new IllegalArgumentException("this is not a plan: " + problem(e), e);
         }
@@ -421,7 +445,7 @@ public final class PlanJson {
                     "this plan has version %s, but this Ordeal reads only versions %s to %s"
                             .formatted(version, MIN_VERSION, VERSION));
         }
-        return plan;
+        return (ObjectNode) plan;
     }
 
     private static String problem(JacksonException e) {

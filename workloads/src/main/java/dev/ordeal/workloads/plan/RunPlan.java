@@ -6,12 +6,14 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -111,6 +113,39 @@ public record RunPlan(
         Supplier<String> fresh = fresh(new AtomicInteger(part * VALUES), Texts.PLAIN, 0);
         List<String> keys = keys(spec, Load.PLAIN);
         return arrivals(spec, keys, OperationMix.NONE, fresh, random.split(), random.split());
+    }
+
+    /// The same plan with a share of the specified load added, mostly on the keys that it already uses.
+    ///
+    /// @param share of the rate, from 0 to 1
+    public RunPlan withAddedLoad(RunSpec spec, double share, SplittableRandom random) {
+        Set<String> usedKeys =
+                arrivals.stream()
+                        .flatMap(arrival -> spec.workload().keys(arrival.operation()).stream())
+                        .collect(Collectors.toSet());
+        List<String> allKeys = keys(spec, Load.PLAIN);
+        List<String> keys = allKeys.stream().filter(usedKeys::contains).toList();
+        // A random range of values, because the plan may have got an added load before.
+        Supplier<String> fresh =
+                fresh(
+                        new AtomicInteger(random.nextInt(VALUES / 10, VALUES / 10 * 9)),
+                        Texts.PLAIN,
+                        0);
+        Stream<Arrival> added =
+                arrivals(
+                                spec,
+                                keys.isEmpty() || random.nextInt(4) == 0 ? allKeys : keys,
+                                OperationMix.NONE,
+                                fresh,
+                                random.split(),
+                                random.split())
+                        .stream()
+                        .filter(arrival -> random.nextDouble() < share);
+        List<Arrival> merged =
+                Stream.concat(arrivals.stream(), added)
+                        .sorted(Comparator.comparingLong(Arrival::atNanos))
+                        .toList();
+        return new RunPlan(merged, strikes, demands, finalReads(spec, demands, merged));
     }
 
     private static List<String> keys(RunSpec spec, Load load) {

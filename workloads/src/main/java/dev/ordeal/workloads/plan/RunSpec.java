@@ -54,6 +54,8 @@ public record RunSpec(
         Map<String, String> options,
         boolean stopOnViolation) {
     public static final String DEFAULT_SYSTEM = "ordeal-raft";
+    public static final int MAX_CLIENTS = 1_000;
+    public static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
 
     /// The checks that need the streams of the nodes.
     public static final List<String> FROM_NODES = List.of("commit", "election");
@@ -132,7 +134,7 @@ public record RunSpec(
                     "--nodes",
                     nodes);
         }
-        requireUpTo(1_000, "--clients", clients);
+        requireUpTo(MAX_CLIENTS, "--clients", clients);
         require(
                 rate > 0 && rate <= 100_000,
                 "--rate must be above 0 and at most 100000 operations a second, not " + rate);
@@ -141,7 +143,7 @@ public record RunSpec(
                 time.toMillis() >= 1_000 && time.compareTo(Duration.ofHours(24)) <= 0,
                 "--time must be 1s to 24h");
         require(
-                timeout.toMillis() >= 10 && timeout.compareTo(Duration.ofMinutes(1)) <= 0,
+                timeout.toMillis() >= 10 && timeout.compareTo(MAX_TIMEOUT) <= 0,
                 "--timeout must be 10ms to 1m");
         if (workload instanceof DescribedWorkload described) {
             workload = described.of(KnownSystems.named(system).orElseThrow(), keys);
@@ -359,6 +361,24 @@ public record RunSpec(
 
     public RunSpec withTime(Duration other) {
         return with(system, faults, other, seed, nodes, clients, cluster, bug);
+    }
+
+    public RunSpec withClientPace(double otherRate, Duration otherTimeout) {
+        return new RunSpec(
+                workload,
+                system,
+                faults,
+                time,
+                seed,
+                nodes,
+                clients,
+                otherRate,
+                keys,
+                otherTimeout,
+                cluster,
+                bug,
+                options,
+                stopOnViolation);
     }
 
     public RunSpec withSeed(long other) {

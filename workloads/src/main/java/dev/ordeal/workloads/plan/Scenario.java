@@ -219,7 +219,7 @@ public record Scenario(
         return delivering(among.toList()).with(spec.withSize(nodes, rows * nodes), onLeft);
     }
 
-    /// The same scenario with fewer clients. They take over the operations of the others.
+    /// The same scenario with another number of clients. If there are fewer, they take over the operations of the others.
     public Scenario withClients(int clients) {
         return with(spec.withSize(spec.nodes(), clients), slots(slot -> slot % clients));
     }
@@ -229,7 +229,7 @@ public record Scenario(
                 plan.arrivals().stream().map(it -> it.by(other.applyAsInt(it.slot()))).toList());
     }
 
-    private Scenario with(RunSpec other, RunPlan otherPlan) {
+    public Scenario with(RunSpec other, RunPlan otherPlan) {
         return new Scenario(other, conditions, deliveries, otherPlan, disk, timing, rules);
     }
 }

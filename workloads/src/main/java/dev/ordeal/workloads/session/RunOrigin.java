@@ -38,9 +38,14 @@ public record RunOrigin(String description, List<String> plugins, String mark) {
         return plugins;
     }
 
-    static Optional<Path> descriptionOf(RunSpec spec) {
+    /// Whether the name of a system is the path of a description.
+    public static boolean isDescription(String system) {
+        return system.matches(".*\\.ya?ml");
+    }
+
+    public static Optional<Path> descriptionOf(RunSpec spec) {
         return Optional.of(Path.of(spec.system()).toAbsolutePath().normalize())
-                .filter(file -> spec.system().matches(".*\\.ya?ml") && Files.isRegularFile(file));
+                .filter(file -> isDescription(spec.system()) && Files.isRegularFile(file));
     }
 
     /// Writes nothing for a run that has neither.

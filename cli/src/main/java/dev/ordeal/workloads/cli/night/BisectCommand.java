@@ -1,31 +1,40 @@
 package dev.ordeal.workloads.cli.night;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.results.night.Sightings;
-import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
+import dev.ordeal.systems.fetch.Commands;
 import dev.ordeal.workloads.cli.night.Bisection.Result;
+import dev.ordeal.workloads.cli.night.Bisection.Tested;
 import dev.ordeal.workloads.cli.run.Plans;
+import dev.ordeal.workloads.cli.run.RetestOptions;
 import dev.ordeal.workloads.cli.run.Revisions;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
+import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
+import dev.ordeal.workloads.cli.terminal.RunPath;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
-import dev.ordeal.workloads.plan.RunSpec;
-import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.regression.Regression;
+import dev.ordeal.workloads.regression.RegressionFile;
+import dev.ordeal.workloads.regression.Retest;
 import dev.ordeal.workloads.session.ExitCode;
-import java.io.BufferedReader;
+import dev.ordeal.workloads.session.RunOrigin;
+import dev.ordeal.workloads.triage.BugId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.stream.StreamSupport;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,8 +43,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bisect",
         description = {
-            "Finds the first revision that has a violation which ordeal nightly found.",
-            "It tests revisions in a copy of the Git repository. Each one repeats the plan of the violation. Where the plan is valid, because a change of the code gave the same plan other random decisions, it simulates seeds and counts the violated ones."
+            "Finds the first revision of your Git repository that has the bug of a finding.",
+            "It builds each revision in a copy of the repository, and tests it as ordeal retest does. It skips revisions that do not build, or whose retest cannot tell."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -44,33 +53,54 @@ import picocli.CommandLine.Parameters;
             "254:bad arguments",
             "255:the tool itself failed"
         },
-        footer = {"", "Example:", "  ordeal bisect v1.0..HEAD --signature 27f741c634"})
+        footer = {
+            "",
+            "Examples:",
+            "  ordeal bisect v1.0..HEAD regressions/stale-read.json --build make",
+            "  ordeal bisect v1.0..HEAD --signature 27f741c634"
+        })
 public final class BisectCommand extends OrdealCommand {
     @Parameters(
+            index = "0",
             paramLabel = "GOOD..BAD",
             description = "A revision without the violation, and a later one with it.")
     private String range;
 
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FINDING",
+            converter = RunPath.class,
+            description = "A file of ordeal keep, a plan.json, or a run.")
+    private @Nullable Path path;
+
     @Option(
             names = "--signature",
-            required = true,
             paramLabel = "ID",
-            description = "The signature of the violation, as ordeal nightly prints it.")
-    private String id;
+            description =
+                    "Instead of FINDING: the signature of a violation, as ordeal nightly prints it.")
+    private @Nullable String id;
+
+    @Option(
+            names = "--build",
+            paramLabel = "COMMAND",
+            description =
+                    "A shell command that builds a revision, run in the top directory of a clean checkout.")
+    private @Nullable String build;
 
     @Option(
             names = "--seeds",
             paramLabel = "N",
             description =
-                    "The number of seeds to simulate where the plan is valid. 0: none. Default: ${DEFAULT-VALUE}.")
+                    "For --cluster sim: the number of seeds to simulate where the plan is valid. 0: none. Default: ${DEFAULT-VALUE}.")
     private int seeds = 200;
 
     @Option(
             names = "--program",
             paramLabel = "PATH",
             description =
-                    "The program that tests a revision, called in the directory of its files. Default: ${DEFAULT-VALUE}.")
-    private String program = "./ordeal";
+                    "The Ordeal that tests a revision, called in the directory of its files. Default: this one for a system with an ordeal.yaml, otherwise ./ordeal.")
+    private @Nullable String program;
 
     @Option(
             names = "--repository",
@@ -80,22 +110,28 @@ public final class BisectCommand extends OrdealCommand {
 
     @Mixin private ResultsOption results;
 
-    private record Tested(Result result, String sentence) {}
+    @Mixin private RetestOptions options;
+    @Mixin PluginsOption plugins;
 
     @Override
     public Integer call() throws IOException {
-        Path folder = results.folder();
-        String missing = "there is no signature " + id + " in " + folder.resolve("signatures.json");
-        Optional<Sightings> found = Signatures.read(folder).find(id);
-        Sightings wanted = found.orElseThrow(() -> new WrongArgument(missing));
-        if (wanted.smallest().plan() == null) {
-            throw new WrongArgument("the signature %s has no plan to repeat", id);
-        }
-        Path plan = folder.resolve(wanted.smallest().plan()).toAbsolutePath().normalize();
+        WrongArgument.when(
+                (path == null) == (id == null), "name either a finding, or --signature ID");
         Path work = Files.createTempDirectory("ordeal-bisect-");
         try {
+            Optional<Sightings> ofNight = Optional.ofNullable(id).map(this::sightings);
             Revisions revisions = Revisions.of(repository, range, work.resolve("copy"));
-            return search(revisions, wanted.signature(), plan).number();
+            Path file =
+                    Plans.file(
+                                    ofNight.map(this::planOf)
+                                            .orElseGet(() -> Objects.requireNonNull(path)))
+                            .toAbsolutePath()
+                            .normalize();
+            Regression stored = Plans.finding(file, UnaryOperator.identity());
+            Regression finding =
+                    ofNight.map(seen -> stored.expecting(BugId.of(seen.signature())))
+                            .orElse(stored);
+            return search(revisions, at -> test(revisions, at, file, finding)).number();
         } catch (RecordException e) {
             throw new WrongArgument(e);
         } finally {
@@ -103,8 +139,24 @@ public final class BisectCommand extends OrdealCommand {
         }
     }
 
-    private ExitCode search(Revisions revisions, Signature signature, Path plan) {
-        IntFunction<Result> test = at -> test(revisions, at, signature, plan);
+    private Sightings sightings(String signature) {
+        return Signatures.read(results.folder())
+                .find(signature)
+                .orElseThrow(() ->
+                        new WrongArgument(
+                                "there is no signature %s in %s",
+                                signature, results.folder().resolve("signatures.json")));
+    }
+
+    private Path planOf(Sightings seen) {
+        String plan = seen.smallest().plan();
+        if (plan == null) {
+            throw new WrongArgument("the signature %s has no plan to repeat", id);
+        }
+        return results.folder().resolve(plan);
+    }
+
+    private ExitCode search(Revisions revisions, IntFunction<Result> test) {
         int last = revisions.all().size() - 1;
         out().printf("%s revisions after the good one%n", last);
         for (int end : List.of(last, 0)) {
@@ -133,106 +185,110 @@ public final class BisectCommand extends OrdealCommand {
         return ExitCode.VALID;
     }
 
-    private Result test(Revisions revisions, int at, Signature signature, Path plan) {
+    private Result test(Revisions revisions, int at, Path file, Regression finding) {
         String commit = revisions.all().get(at);
-        revisions.checkOut(commit);
-        Tested tested = test(revisions.copy(), signature, plan);
-        String result = tested.result().name().toLowerCase(Locale.ROOT);
-        out().printf("%-10s %s: %s%n", result, revisions.title(commit), tested.sentence());
-        return tested.result();
-    }
-
-    private Tested test(Path folder, Signature signature, Path plan) {
-        Answer replayed = ask(folder, signature, "replay", plan.toString());
-        // An older revision may not know this form of plans.
-        boolean isRead = replayed.exitCode() != ExitCode.BAD_ARGUMENTS.number();
-        if (isRead && !replayed.isVerdict()) {
-            return new Tested(Result.UNTESTABLE, replayed.problem());
-        }
-        if (replayed.violated() > 0) {
-            return new Tested(Result.BAD, "the plan is violated");
-        }
-        RunSpec spec = Plans.read(plan).spec();
-        if (seeds == 0 || spec.cluster() != ClusterKind.SIM) {
-            return isRead
-                    ? new Tested(Result.GOOD, "the plan is valid")
-                    : new Tested(Result.UNTESTABLE, replayed.problem());
-        }
-        String workload = spec.workload().name();
-        String all = "1.." + seeds;
-        Answer simulated = ask(folder, signature, "sim", workload, "--seeds", all, "--keep-going");
-        if (!simulated.isVerdict()) {
-            return new Tested(Result.UNTESTABLE, simulated.problem());
-        }
-        String read = isRead ? "the plan is valid" : "this revision cannot read the plan";
-        return new Tested(
-                simulated.violated() == 0 ? Result.GOOD : Result.BAD,
-                "%s, and %s of %s seeds are violated".formatted(read, simulated.violated(), seeds));
-    }
-
-    /// @param violated the number of runs with the violation
-    private record Answer(int exitCode, int violated, String problem) {
-        boolean isVerdict() {
-            return exitCode >= 0 && exitCode <= ExitCode.UNDECIDED.number();
-        }
-    }
-
-    private Answer ask(Path folder, Signature signature, String... arguments) {
-        Path records = folder.resolveSibling("results");
-        List<String> line = new ArrayList<>(List.of(program));
-        line.addAll(List.of(arguments));
-        line.addAll(List.of("--results", records.toString()));
-        String problem = "%s %s failed".formatted(program, arguments[0]);
+        Optional<Path> description = RunOrigin.descriptionOf(finding.plan().spec());
+        // This process remembers programs by their paths, so it tests each revision in another
+        // directory.
+        boolean testsHere = program == null && description.isPresent();
+        Path checkout =
+                testsHere
+                        ? revisions
+                                .copy()
+                                .resolveSibling(commit)
+                                .resolve(Revisions.root(repository).getFileName())
+                        : revisions.copy();
+        Revisions.checkOut(repository, commit, checkout);
         try {
-            Folders.delete(records);
-            ProcessBuilder command = new ProcessBuilder(line).directory(folder.toFile());
-            Process process = command.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-            try (BufferedReader messages = process.errorReader()) {
-                for (String text = messages.readLine(); text != null; text = messages.readLine()) {
-                    err().println(text);
-                    problem = text.isBlank() ? problem : text.strip();
-                }
+            Optional<Path> copied =
+                    description.isPresent()
+                            ? Optional.of(inCheckout(description.get(), checkout))
+                            : Optional.empty();
+            Tested tested = buildFailure(checkout).orElse(null);
+            if (tested == null) {
+                tested =
+                        testsHere
+                                ? retest(file, finding, copied.orElseThrow())
+                                : ownProgram(file, finding, copied.orElse(null)).test(checkout);
             }
-            int exitCode = process.waitFor();
-            String error = buildError(folder).map("the build failed: "::concat).orElse(problem);
-            return new Answer(exitCode, violated(records, signature), error);
+            if (testsHere) {
+                Folders.delete(checkout);
+            }
+            String result = tested.result().name().toLowerCase(Locale.ROOT);
+            out().printf("%-10s %s: %s%n", result, revisions.title(commit), tested.sentence());
+            return tested.result();
         } catch (IOException e) {
-            return new Answer(ExitCode.FAILED.number(), 0, program + ": " + e.getMessage());
+            throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             throw new IllegalStateException("no code interrupts this command", e);
         }
     }
 
-    /// The first error of a build, whose log is deleted with the copy.
-    private static Optional<String> buildError(Path folder) throws IOException {
-        Path log = folder.resolve(".ordeal/build.log");
-        List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
-        return lines.stream()
-                .filter(it -> it.startsWith("[ERROR]") && !it.contains("COMPILATION ERROR"))
-                .findFirst()
-                .map(it -> it.substring("[ERROR]".length()).replace(folder + "/", "").strip())
-                .filter(it -> !it.isEmpty());
-    }
-
-    private static int violated(Path records, Signature signature) throws IOException {
-        Path runs = records.resolve("runs");
-        List<Path> all = Files.isDirectory(runs) ? Folders.list(runs) : List.of();
-        return (int) all.stream().filter(run -> shows(run, signature)).count();
-    }
-
-    /// Reads the verdict of any revision, so it takes only what it needs.
-    private static boolean shows(Path run, Signature signature) {
-        JsonNode verdict;
-        try {
-            verdict = new ObjectMapper().readTree(run.resolve("verdict.json").toFile());
-        } catch (IOException e) {
-            return false;
+    /// The description in a checkout. A revision that is older than the description gets today's.
+    private Path inCheckout(Path description, Path checkout) throws IOException {
+        Path root = Revisions.root(repository).toRealPath();
+        WrongArgument.when(
+                !description.toRealPath().startsWith(root),
+                "%s is not in the repository %s: name its repository with --repository",
+                description,
+                root);
+        Path copy = checkout.resolve(root.relativize(description.toRealPath()));
+        if (!Files.exists(copy)) {
+            Files.createDirectories(Objects.requireNonNull(copy.getParent()));
+            Files.copy(description, copy);
         }
-        String rule = signature.rule();
-        return StreamSupport.stream(verdict.path("findings").spliterator(), false)
-                .filter(finding -> finding.path("verdict").asText().equals("violated"))
-                .filter(finding -> finding.path("check").asText().equals(signature.check()))
-                .map(finding -> finding.path("rules").findValuesAsText("name"))
-                .anyMatch(rules -> rule.isEmpty() || rules.contains(rule));
+        return copy;
+    }
+
+    private Optional<Tested> buildFailure(Path checkout) throws IOException {
+        try {
+            if (build != null) {
+                Commands.run(List.of("sh", "-c", build), checkout);
+            }
+            return Optional.empty();
+        } catch (Commands.Failed e) {
+            return Optional.of(new Tested(Result.UNTESTABLE, "the build failed: " + e.lastWords()));
+        }
+    }
+
+    private RevisionProgram ownProgram(Path file, Regression finding, @Nullable Path description) {
+        List<String> arguments = new ArrayList<>(options.typed(commandLine()));
+        if (description != null) {
+            arguments.addAll(List.of("--system", description.toString()));
+        }
+        return new RevisionProgram(
+                Objects.requireNonNullElse(program, "./ordeal"),
+                file,
+                finding,
+                seeds,
+                arguments,
+                err());
+    }
+
+    private Tested retest(Path file, Regression finding, Path description)
+            throws InterruptedException {
+        String hint = build == null ? " (if it must be built first, add --build)" : "";
+        Regression ofRevision;
+        try {
+            ofRevision =
+                    finding.with(
+                            RegressionFile.read(file, stored -> description.toString())
+                                    .plan()
+                                    .withRules(finding.plan().rules()));
+        } catch (RecordException | InvalidSystemException e) {
+            return new Tested(Result.UNTESTABLE, e.getMessage() + hint);
+        }
+        Retest.Result retested =
+                options.retest(
+                        ofRevision,
+                        description.resolveSibling("results"),
+                        new Cancellation(),
+                        out());
+        return switch (retested.answer()) {
+            case STILL_THERE -> new Tested(Result.BAD, retested.sentence());
+            case NOT_FOUND -> new Tested(Result.GOOD, retested.sentence());
+            case OTHER_VIOLATION -> new Tested(Result.UNTESTABLE, retested.sentence());
+            case COULD_NOT_TELL -> new Tested(Result.UNTESTABLE, retested.sentence() + hint);
+        };
     }
 }

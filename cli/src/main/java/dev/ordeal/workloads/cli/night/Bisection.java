@@ -15,6 +15,8 @@ record Bisection(int good, int bad) {
         UNTESTABLE
     }
 
+    record Tested(Result result, String sentence) {}
+
     /// @param test called once for each index
     static Bisection search(int last, IntFunction<Result> test) {
         Set<Integer> untestable = new HashSet<>();

@@ -1,26 +1,21 @@
 package dev.ordeal.workloads.cli.run;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.session.RunOrigin;
-import java.io.File;
+import dev.ordeal.workloads.regression.Regression;
+import dev.ordeal.workloads.regression.RegressionFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 public final class Plans {
@@ -35,16 +30,22 @@ public final class Plans {
         }
     }
 
-    static Path file(Path path) {
+    public static Path file(Path path) {
         return Files.isDirectory(path) ? RunDirectory.open(path).plan() : path;
     }
 
     /// Reads a plan with the plugins of its run.
     static Scenario given(Path path, PluginsOption plugins) {
-        return WrongArgument.ifRefused(() -> {
+        loadPlugins(path, plugins);
+        return WrongArgument.ifRefused(() -> read(file(path)));
+    }
+
+    static void loadPlugins(Path path, PluginsOption plugins) {
+        try {
             plugins.loadThoseOf(directoryOf(file(path)));
-            return read(file(path));
-        });
+        } catch (RecordException e) {
+            throw new WrongArgument(e);
+        }
     }
 
     private static Path directoryOf(Path plan) {
@@ -62,25 +63,14 @@ public final class Plans {
         }
     }
 
-    /// A plan names its description as the user typed it, perhaps in another directory.
-    private static String withDescription(String plan, Path file) {
-        String description =
-                RunOrigin.in(directoryOf(file))
-                        .filter(RunOrigin::belongsToUser)
-                        .map(RunOrigin::description)
-                        .orElse("");
-        try {
-            JsonNode json = StoredJson.JSON.readTree(description.isEmpty() ? "" : plan);
-            if (json.path("spec") instanceof ObjectNode spec
-                    && !new File(spec.path("system").asText()).isFile()
-                    && new File(description).isFile()) {
-                spec.put("system", description);
-                return json.toString();
-            }
-        } catch (JsonProcessingException e) {
-            // PlanJson explains it.
-        }
-        return plan;
+    /// The finding of a regression file, a plan or a run.
+    ///
+    /// @param system as for [RegressionFile#read(Path, UnaryOperator)]
+    public static Regression finding(Path path, UnaryOperator<String> system) {
+        return WrongArgument.ifRefused(() -> {
+            Regression stored = RegressionFile.read(file(path), system);
+            return runOf(path).map(run -> Regression.ofRun(stored.plan(), run)).orElse(stored);
+        });
     }
 
     /// A file is itself a plan.
@@ -96,23 +86,6 @@ public final class Plans {
     }
 
     public static Scenario read(Path file) {
-        if (!Files.isRegularFile(file)) {
-            throw new RecordException(
-                    "there is no plan " + file + ": name a run directory or a plan.json");
-        }
-        try {
-            Scenario scenario = PlanJson.read(withDescription(Files.readString(file), file));
-            String bug = scenario.spec().bug();
-            if (bug != null && !SimulatedSystems.bugs().contains(bug)) {
-                throw new RecordException(file + ": spec.bug: there is no bug \"" + bug + "\"");
-            }
-            return scenario;
-        } catch (CharacterCodingException e) {
-            throw new RecordException(file + ": this is not a plan: it is not text in UTF-8", e);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (IllegalArgumentException e) {
-            throw new RecordException(file + ": " + e.getMessage(), e);
-        }
+        return RegressionFile.read(file).plan();
     }
 }

@@ -28,7 +28,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -91,7 +91,7 @@ final class RecordOptions {
 
     /// @throws WrongArgument if the cluster cannot carry out the scenario
     int carryOut(Scenario scenario, String repeat, Adaptation adaptation) {
-        return carryOut(scenario, repeat, adaptation, directory -> Optional.empty());
+        return carryOut(scenario, repeat, adaptation, (directory, judged) -> Optional.empty());
     }
 
     /// @param note what else is to be said with the verdict of the finished run
@@ -99,7 +99,7 @@ final class RecordOptions {
             Scenario scenario,
             String repeat,
             Adaptation adaptation,
-            Function<RunDirectory, Optional<String>> note) {
+            BiFunction<RunDirectory, JudgedRun, Optional<String>> note) {
         Session session = begin(scenario, repeat);
         String what = ": the run up to now is judged within about 10 s";
         // A simulated run has no handler: it is short, and the same seed must give the same run.
@@ -114,7 +114,10 @@ final class RecordOptions {
                             scenario,
                             repeat,
                             Executor.of(scenario, interrupt));
-            note.apply(session.directory()).map(judged::withNote).orElse(judged).print(out(), json);
+            note.apply(session.directory(), judged)
+                    .map(judged::withNote)
+                    .orElse(judged)
+                    .print(out(), json);
             return judged.exitCode();
         } catch (WrongArgument e) {
             throw e; // Nothing was started.

@@ -23,6 +23,8 @@ import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.Disturbance;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.ReplayComparison;
@@ -173,10 +175,32 @@ public final class ReplayCommand extends OrdealCommand {
                 scenario,
                 repeat,
                 this::repeatable,
-                replayed ->
-                        original.map(run ->
-                                comparison(
-                                        recorded, scenario, new ReplayComparison(run, replayed))));
+                (replayed, judged) ->
+                        note(
+                                recorded,
+                                scenario,
+                                original.map(run -> new ReplayComparison(run, replayed))
+                                        .orElse(null),
+                                judged));
+    }
+
+    /// @param runs null if there is only a plan
+    private Optional<String> note(
+            Scenario recorded,
+            Scenario replayed,
+            @Nullable ReplayComparison runs,
+            JudgedRun judged) {
+        Optional<String> comparison =
+                Optional.ofNullable(runs).map(both -> comparison(recorded, replayed, both));
+        if (judged.exitCode() == ExitCode.VIOLATED.number()
+                || (runs != null && runs.difference(/* isBeginning= */ false).isEmpty())) {
+            return comparison;
+        }
+        Path stored = runs == null ? plan : runs.recorded().path();
+        return Optional.of(
+                comparison.map(sentence -> sentence + ". One").orElse("one")
+                        + " replay without a violation proves little, because another program or release of Ordeal runs a plan differently. To test a fix: "
+                        + Program.command("retest", stored));
     }
 
     private static Scenario on(ClusterKind kind, Scenario recorded) {

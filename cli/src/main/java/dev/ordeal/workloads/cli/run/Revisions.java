@@ -49,12 +49,17 @@ public record Revisions(Path copy, List<String> all) {
     }
 
     private static void copy(Path repository, Path copy) {
-        String root = git(repository, "rev-parse", "--show-toplevel");
+        String root = root(repository).toString();
         git(repository, "clone", "-q", "--shared", "--no-checkout", root, copy.toString());
     }
 
     public void checkOut(String commit) {
         git(copy, "checkout", "-q", "--force", "--detach", commit);
+    }
+
+    /// The top directory of a repository.
+    public static Path root(Path repository) {
+        return Path.of(git(repository, "rev-parse", "--show-toplevel"));
     }
 
     public String title(String commit) {

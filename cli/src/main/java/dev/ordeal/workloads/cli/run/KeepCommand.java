@@ -1,0 +1,88 @@
+package dev.ordeal.workloads.cli.run;
+
+import dev.ordeal.workloads.cli.terminal.OrdealCommand;
+import dev.ordeal.workloads.cli.terminal.PluginsOption;
+import dev.ordeal.workloads.cli.terminal.RunPath;
+import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.regression.Regression;
+import dev.ordeal.workloads.regression.RegressionFile;
+import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.triage.BugId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "keep",
+        description = {
+            "Saves a violated run as a regression test: one small file for your repository.",
+            "The file has the plan and the expected violation. It needs neither the record nor this machine. ordeal retest runs it."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:the file was written",
+            "254:bad arguments, or the run is not violated",
+            "255:the tool itself failed"
+        },
+        footer = {"", "Example:", "  ordeal keep results/latest regressions/stale-read.json"})
+public final class KeepCommand extends OrdealCommand {
+    /// A plan with more operations has probably not been shrunk.
+    private static final int MANY_OPERATIONS = 200;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "RUN",
+            converter = RunPath.class,
+            description = "A violated run: its directory, such as results/latest, or its name.")
+    private Path run;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description =
+                    "A file that ends in .json, or a directory in which the file is named after the bug. Default: ${DEFAULT-VALUE}.")
+    private Path target = Path.of("regressions");
+
+    @Option(names = "--force", description = "Replace the file if it exists.")
+    private boolean force;
+
+    @Mixin private PluginsOption plugins;
+
+    @Override
+    public Integer call() throws IOException {
+        Plans.loadPlugins(run, plugins);
+        Regression finding = Plans.finding(run, UnaryOperator.identity());
+        WrongArgument.when(
+                Plans.runOf(run).isEmpty(),
+                "%s is only a plan: run ordeal retest on it, and keep the run that it records",
+                run);
+        BugId bug = finding.expected();
+        if (bug == null) {
+            throw new WrongArgument("%s is not violated: there is nothing to keep", run);
+        }
+        Path file =
+                target.toString().endsWith(".json") ? target : target.resolve(bug.id() + ".json");
+        WrongArgument.when(
+                !force && Files.exists(file), "%s exists: name another file, or add --force", file);
+        try {
+            RegressionFile.write(finding, file);
+        } catch (IllegalArgumentException e) {
+            throw new WrongArgument(e);
+        }
+        out().printf("kept in %s: %s%n", file, bug.title());
+        int operations = finding.plan().plan().arrivals().size();
+        if (operations > MANY_OPERATIONS) {
+            out().printf(
+                            "it has %s operations; for a smaller file, first run: %s%n",
+                            operations, Program.command("shrink", run));
+        }
+        out().println("to test it: " + Program.command("retest", file));
+        return 0;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.ordeal.workloads.cli.run;
+
+import dev.ordeal.workloads.cli.terminal.ProgressLine;
+import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.regression.Regression;
+import dev.ordeal.workloads.regression.Retest;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// How `retest` and `bisect` test a finding.
+public final class RetestOptions {
+    @Spec private CommandSpec options;
+
+    @Option(
+            names = "--tries",
+            paramLabel = "N",
+            description =
+                    "The maximum number of tries of each retest. Default: "
+                            + Retest.DEFAULT_TRIES
+                            + ", and "
+                            + Retest.DEFAULT_REAL_TRIES
+                            + " on real nodes.")
+    private @Nullable Integer tries;
+
+    @Option(
+            names = "--budget",
+            paramLabel = "DURATION",
+            defaultValue = Retest.DEFAULT_MINUTES + "m",
+            description = "The time limit for these tries. Default: ${DEFAULT-VALUE}.")
+    private Duration budget;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description =
+                    "Another seed gives other variants of the plan. Default: ${DEFAULT-VALUE}.")
+    private long seed = Retest.DEFAULT_SEED;
+
+    @Mixin private RuleOptions rules;
+
+    /// Retests a finding, with a line of progress.
+    ///
+    /// @throws WrongArgument if an option is wrong
+    public Retest.Result retest(
+            Regression finding, Path results, Cancellation cancellation, PrintWriter out)
+            throws InterruptedException {
+        WrongArgument.when(
+                !budget.isPositive() || (tries != null && tries < 1),
+                "--budget and --tries must be above 0");
+        Retest retest = new Retest(results, cancellation).within(budget).withSeed(seed);
+        if (tries != null) {
+            retest.atMost(tries);
+        }
+        try (ProgressLine line = new ProgressLine(out)) {
+            return retest.withProgress(done -> line.printIfDue("tries: " + done))
+                    .run(finding.with(rules.addTo(finding.plan())));
+        }
+    }
+
+    /// Those of these options that the user gave to a command.
+    public List<String> typed(CommandLine command) {
+        return TypedOptions.after(List.of(), command, name -> options.findOption(name) == null);
+    }
+}

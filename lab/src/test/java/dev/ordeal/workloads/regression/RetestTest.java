@@ -1,0 +1,150 @@
+package dev.ordeal.workloads.regression;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.fault.Course;
+import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.simulated.Conditions;
+import dev.ordeal.nemesis.simulated.SimulatedSystems;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.plan.Arrival;
+import dev.ordeal.workloads.plan.RunPlan;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.FaultClass;
+import dev.ordeal.workloads.workload.Register;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RetestTest {
+    private static final Roles N1_LEADS =
+            new Roles(Map.of("leader", "n1", "follower-1", "n2", "follower-2", "n3"));
+    private static final Roles N2_LEADS =
+            new Roles(Map.of("leader", "n2", "follower-1", "n1", "follower-2", "n3"));
+    private static final long MILLI = 1_000_000;
+
+    @TempDir Path directory;
+
+    /// Pauses n1 for half a second.
+    private static Scenario plan() {
+        RunSpec spec =
+                new RunSpec(
+                        new Register(),
+                        RunSpec.DEFAULT_SYSTEM,
+                        List.of(),
+                        Duration.ofSeconds(1),
+                        1,
+                        3,
+                        6,
+                        50,
+                        3,
+                        Duration.ofSeconds(1),
+                        ClusterKind.SIM,
+                        null,
+                        true,
+                        false);
+        Strike pause =
+                new Strike(
+                        1,
+                        200 * MILLI,
+                        500 * MILLI,
+                        Faults.named("pause one"),
+                        1,
+                        Course.of(new Injection.Paused(NodeId.first(1))),
+                        null);
+        return Scenario.of(spec, Conditions.calm(SimulatedSystems.tuning(spec.system())))
+                .withStrikes(List.of(pause));
+    }
+
+    private static Scenario withOneRead() {
+        return plan().withArrivals(
+                        List.of(new Arrival(199 * MILLI, 3, new Operation("read", "k1", null))));
+    }
+
+    private static BugId bug(String check) {
+        return new BugId(RunSpec.DEFAULT_SYSTEM, check, "never seen", FaultClass.DELAY);
+    }
+
+    private Retest retest() {
+        return new Retest(directory, new Cancellation()).atMost(8);
+    }
+
+    @Test
+    void theFileIsSmallAndNamesRoles() throws IOException {
+        Regression kept =
+                new Regression(
+                        withOneRead().ignoring(List.of("election")),
+                        bug("commit"),
+                        N1_LEADS,
+                        List.of("pause"));
+        Path file = directory.resolve("new/kept.json");
+        RegressionFile.write(kept, file);
+
+        assertThat(file).content().hasSizeLessThan(3_000).contains("\"nodes\": [\"leader\"]");
+        assertThat(RegressionFile.read(file)).isEqualTo(kept);
+    }
+
+    @Test
+    void strikesAndOperationsFollowTheLeader() {
+        RunPlan moved = new Variants(withOneRead(), N1_LEADS, N2_LEADS, 0, 1).plan(0).plan();
+
+        assertThat(moved.strikes().getFirst().course())
+                .isEqualTo(Course.of(new Injection.Paused(List.of(new NodeId("n2")))));
+        assertThat(moved.arrivals().getFirst().slot()).isEqualTo(4);
+    }
+
+    @Test
+    void aRemovedInstanceIsReplacedByAnotherOfItsService() {
+        assertThat(
+                        new Roles(Map.of("api-2", "api-2"))
+                                .among(List.of(new NodeId("db"), new NodeId("api")))
+                                .nodes())
+                .containsEntry("api-2", "api");
+    }
+
+    @Test
+    void stretchingKeepsAnOperationCloseToItsStrike() {
+        RunPlan stretched = new TimeWarp(withOneRead(), 5 * MILLI, () -> 2).apply().plan();
+
+        assertThat(stretched.strikes().getFirst().atNanos()).isEqualTo(390 * MILLI);
+        assertThat(stretched.strikes().getFirst().durationNanos()).isEqualTo(990 * MILLI);
+        assertThat(stretched.arrivals().getFirst().atNanos()).isEqualTo(389 * MILLI);
+    }
+
+    @Test
+    void aBugIsFoundAgainUntilItIsFixed() throws InterruptedException {
+        Scenario faulty = withOneRead().withArrivals(List.of()).planting("follower-read");
+        Retest.Result found = retest().atMost(50).run(Regression.of(faulty, null));
+        assertThat(found.answer()).isEqualTo(Retest.Answer.STILL_THERE);
+
+        Scenario violated = found.finding().orElseThrow().violation().plan();
+        assertThat(retest().atMost(1).run(Regression.of(violated, bug("commit"))).answer())
+                .isEqualTo(Retest.Answer.OTHER_VIOLATION);
+        assertThat(retest().run(Regression.of(violated.planting(null), null)).sentence())
+                .isEqualTo("VALID: not found again in 8 tries");
+    }
+
+    @Test
+    void aRetestThatProvesNothingIsUndecided() throws InterruptedException {
+        assertThat(retest().run(Regression.of(plan(), bug("renamed"))).sentence())
+                .contains("could not tell", "no longer exists");
+        assertThat(retest().within(Duration.ZERO).run(Regression.of(plan(), null)).sentence())
+                .contains("could not tell", "after 1 try");
+        assertThat(
+                        retest().atMost(2)
+                                .run(new Regression(plan(), null, N1_LEADS, List.of("kill")))
+                                .sentence())
+                .contains("could not tell", "inject kill");
+    }
+}

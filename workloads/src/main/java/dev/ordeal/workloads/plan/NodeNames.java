@@ -1,0 +1,43 @@
+package dev.ordeal.workloads.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.ordeal.nemesis.fault.Strike;
+import java.util.Map;
+import java.util.Set;
+
+/// Renames the nodes in a plan. It works on the JSON form, so that it covers every kind of injection.
+public final class NodeNames {
+    private static final Set<String> NODE_FIELDS = Set.of("node", "nodes", "from", "to");
+
+    private NodeNames() {}
+
+    /// Renames the nodes in the strikes and deliveries of a plan file, in place. Names that are not in the map stay.
+    public static void rename(ObjectNode plan, Map<String, String> names) {
+        renamed(plan.path("strikes"), "", names);
+        renamed(plan.path("deliveries"), "", names);
+    }
+
+    public static Strike renamed(Strike strike, Map<String, String> names) {
+        ObjectNode json = PlanJson.JSON.valueToTree(strike);
+        json.putIfAbsent("trigger", json.nullNode());
+        return PlanJson.JSON.convertValue(renamed(json, "", names), Strike.class);
+    }
+
+    private static JsonNode renamed(JsonNode json, String field, Map<String, String> names) {
+        if (json instanceof ObjectNode object) {
+            object.properties()
+                    .forEach(child ->
+                            child.setValue(renamed(child.getValue(), child.getKey(), names)));
+        } else if (json instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, renamed(array.get(i), field, names));
+            }
+        } else if (json.isTextual() && NODE_FIELDS.contains(field)) {
+            return TextNode.valueOf(names.getOrDefault(json.asText(), json.asText()));
+        }
+        return json;
+    }
+}

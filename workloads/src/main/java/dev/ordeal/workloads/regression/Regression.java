@@ -1,0 +1,78 @@
+package dev.ordeal.workloads.regression;
+
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.triage.BugId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A finding that is kept to be tested again.
+///
+/// @param expected null for a bare plan, in which any violation counts as the expected one
+/// @param faults the kinds of fault that were injected in its run; a retest that cannot inject them proves nothing
+public record Regression(
+        Scenario plan, @Nullable BugId expected, Roles roles, List<String> faults) {
+    public Regression {
+        faults = List.copyOf(faults);
+    }
+
+    /// A finding of which there is no record.
+    public static Regression of(Scenario plan, @Nullable BugId expected) {
+        return new Regression(plan, expected, Roles.UNKNOWN, List.of());
+    }
+
+    /// Judges the record of a run of this plan. It expects nothing if the run is not violated.
+    public static Regression ofRun(Scenario plan, RunDirectory run) {
+        RunRecord record = JudgedRun.record(run);
+        // Older plans have no rules, but their records list the checks.
+        Scenario judged =
+                plan.ignoring(
+                        plan.checks().stream()
+                                .filter(check -> !record.checks().contains(check))
+                                .toList());
+        BugId bug = BugId.first(judged, new Judge().judge(record, Bounds.defaults())).orElse(null);
+        return new Regression(
+                judged,
+                bug,
+                Roles.in(record.history(), plan.spec().services()),
+                faultsIn(record.history()));
+    }
+
+    static List<String> faultsIn(History history) {
+        return history.nemesis(FaultInjected.class)
+                .map(event -> event.fault().kind())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /// The expected bug, if a run shows it.
+    public Optional<BugId> expectedIn(Judgement judgement) {
+        if (expected == null) {
+            return BugId.first(plan, judgement);
+        }
+        return expected.isIn(judgement)
+                ? Optional.of(expected)
+                : BugId.allIn(plan, judgement).stream()
+                        .filter(bug ->
+                                bug.check().equals(expected.check())
+                                        && Secrets.matches(expected.symptom(), bug.symptom()))
+                        .findFirst();
+    }
+
+    public Regression expecting(BugId bug) {
+        return new Regression(plan, bug, roles, faults);
+    }
+
+    public Regression with(Scenario other) {
+        return new Regression(other, expected, roles, faults);
+    }
+}

@@ -1,0 +1,160 @@
+package dev.ordeal.workloads.regression;
+
+import dev.ordeal.checker.RunRecord;
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.RunException;
+import dev.ordeal.workloads.search.Search;
+import dev.ordeal.workloads.search.Try;
+import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.session.Failure;
+import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.Confirmed;
+import dev.ordeal.workloads.triage.Triage;
+import dev.ordeal.workloads.triage.Violation;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Tells whether the bug of a finding is still there. It replays the plan, and searches its [Variants] unless that shows the bug. It prints
+/// nothing.
+public final class Retest {
+    public static final int DEFAULT_TRIES = 200;
+    public static final int DEFAULT_REAL_TRIES = 10;
+    public static final int DEFAULT_MINUTES = 10;
+    public static final long DEFAULT_SEED = 1;
+
+    public enum Answer {
+        STILL_THERE,
+        OTHER_VIOLATION,
+        NOT_FOUND,
+        COULD_NOT_TELL
+    }
+
+    /// The answer, in one line for the user, and the recorded run if there is a violation.
+    public record Result(Answer answer, int tries, String sentence, Optional<Confirmed> finding) {
+        public ExitCode exitCode() {
+            return switch (answer) {
+                case STILL_THERE, OTHER_VIOLATION -> ExitCode.VIOLATED;
+                case NOT_FOUND -> ExitCode.VALID;
+                case COULD_NOT_TELL -> ExitCode.UNDECIDED;
+            };
+        }
+    }
+
+    /// @param recorded null unless it ran on real nodes, where every try has a record, because a violation may never repeat
+    private record Tried(Try run, @Nullable RunDirectory directory, @Nullable JudgedRun recorded) {}
+
+    private final Path results;
+    private final Cancellation cancellation;
+    private Duration budget = Duration.ofMinutes(DEFAULT_MINUTES);
+    private @Nullable Long maxTries;
+    private long seed = DEFAULT_SEED;
+    private IntConsumer progress = tries -> {};
+
+    /// Prepares a retest that records violated runs in `results`.
+    public Retest(Path results, Cancellation cancellation) {
+        this.results = results;
+        this.cancellation = cancellation;
+    }
+
+    public Retest within(Duration time) {
+        budget = time;
+        return this;
+    }
+
+    public Retest atMost(long tries) {
+        maxTries = tries;
+        return this;
+    }
+
+    public Retest withSeed(long other) {
+        seed = other;
+        return this;
+    }
+
+    /// Tells the listener the number of tries after each one.
+    public Retest withProgress(IntConsumer listener) {
+        progress = listener;
+        return this;
+    }
+
+    public Result run(Regression regression) throws InterruptedException {
+        Scenario plan = regression.plan();
+        long defaultTries =
+                Executor.of(plan).isDeterministic() ? DEFAULT_TRIES : DEFAULT_REAL_TRIES;
+        long tries = Objects.requireNonNullElse(maxTries, defaultTries);
+        RetestTally tally = new RetestTally(regression, Math.min(tries, defaultTries / 4));
+        RetestPlans plans = new RetestPlans(regression, seed);
+        if (tally.missingCheck().isEmpty() && !cancellation.isCancelled()) {
+            new Search(plan.spec().cluster(), cancellation)
+                    .within(budget)
+                    .atMost(tries)
+                    .run(
+                            plans,
+                            this::tryPlan,
+                            tried -> {
+                                plans.learn(tried.run.outcome().history());
+                                Optional<BugId> bug = tally.count(tried.run);
+                                if (bug.isPresent()) {
+                                    confirm(tried, bug.get())
+                                            .ifPresentOrElse(
+                                                    tally::addConfirmed,
+                                                    () -> tally.addUnconfirmed(bug.get()));
+                                }
+                                progress.accept(tally.tries());
+                                return !tally.isSettled();
+                            });
+        }
+        return tally.result(cancellation.isCancelled());
+    }
+
+    private Tried tryPlan(Scenario plan, Executor executor) {
+        if (executor.isDeterministic()) {
+            return new Tried(Try.of(plan, executor), null, null);
+        }
+        Session session =
+                Session.begin(plan, results).ofSearch().adapting(LiveClusters::requireFaults);
+        try {
+            JudgedRun judged = executor.record(session);
+            RunRecord record = JudgedRun.record(session.directory());
+            if (judged.exitCode() == ExitCode.VALID.number()) {
+                session.directory().deleteNodeData();
+            }
+            return new Tried(
+                    new Try(plan, Outcome.ofRecord(plan, record, judged.judgement(), cancellation)),
+                    session.directory(),
+                    judged);
+        } catch (ClusterException | RunException e) {
+            return new Tried(
+                    new Try(
+                            plan,
+                            Outcome.empty(
+                                    new Outcome.Cut(Outcome.Cause.FAILED, Failure.inOneLine(e)))),
+                    null,
+                    null);
+        }
+    }
+
+    private Optional<Confirmed> confirm(Tried tried, BugId bug) throws InterruptedException {
+        RunDirectory directory = tried.directory;
+        JudgedRun judged = tried.recorded;
+        if (directory == null || judged == null) {
+            return new Triage(results, cancellation)
+                    .run(tried.run.plan(), bug)
+                    .map(Confirmed.class::cast);
+        }
+        return Violation.of(bug, tried.run.plan(), judged.judgement())
+                .map(violation -> new Confirmed(violation, directory, judged));
+    }
+}
