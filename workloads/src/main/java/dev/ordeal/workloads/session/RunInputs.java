@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What beside its plan decides a run in virtual time or in simulation: `inputs.json` in its record.
@@ -77,14 +78,7 @@ public record RunInputs(
         Optional<Path> description = RunOrigin.descriptionOf(spec);
         description.ifPresent(file -> used.add(file.toString()));
         if (system instanceof FromImages images) {
-            system.services(spec.nodes())
-                    .all()
-                    .forEach(service ->
-                            versions.put(
-                                    "the image of " + service.name(),
-                                    images.container(service.nodes().getFirst())
-                                            .image()
-                                            .substring(0, 12)));
+            versions.putAll(imageVersions(spec, images));
             images.definitions().forEach(file -> used.add(file.toString()));
             variables.putAll(images.variables());
         }
@@ -102,6 +96,17 @@ public record RunInputs(
         }
         variables.replaceAll(Fingerprints::ofSecret);
         return new RunInputs(versions, files, variables, Fingerprints.ofSecret("", ""));
+    }
+
+    static Map<String, String> imageVersions(RunSpec spec, FromImages images) {
+        return spec.services().all().stream()
+                .collect(
+                        Collectors.toMap(
+                                service -> "the image of " + service.name(),
+                                service ->
+                                        images.container(service.nodes().getFirst())
+                                                .image()
+                                                .substring(0, 12)));
     }
 
     /// The files that the programs of a run have started or read. The list is removed from the record.

@@ -1,13 +1,16 @@
 package dev.ordeal.workloads.cli.night;
 
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.cli.run.ExploreCommand;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.guided.Exploration;
+import dev.ordeal.workloads.search.guided.Journal;
 import dev.ordeal.workloads.search.guided.SearchSummary;
+import dev.ordeal.workloads.search.guided.Space;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.Program;
@@ -97,9 +100,17 @@ record ExploredRuns(Violations violations, NightTriage triage, Path results, Pri
                         triage.keepIfSmaller(found);
                     }
                 };
-        SearchSummary summary =
-                command.exploration(command.space(seed), results, violations.known(), listener)
-                        .run(new Threads(), budget, command.shrinking(budget), mostTries);
+        LinuxCluster.requireMachine();
+        Space space = command.space(seed);
+        Path corpus = command.corpusFile(space, results);
+        SearchSummary summary;
+        try (Journal journal =
+                Journal.begin(command.journalDirectory(space, results), space.base(), corpus)) {
+            Exploration exploration =
+                    new Exploration(space, journal, results, violations.known(), listener);
+            summary = exploration.run(new Threads(), budget, command.shrinking(budget), mostTries);
+            exploration.saveCorpus(corpus);
+        }
         summary.results().forEach((result, tries) -> turn.count(result, tries));
         // Triage may have taken the time of a search with findings.
         (summary.count(ExitCode.VIOLATED) > 0 ? summary.whyIncomplete() : summary.whyUndecided())

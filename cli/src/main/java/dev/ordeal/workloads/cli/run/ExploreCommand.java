@@ -104,7 +104,7 @@ public final class ExploreCommand extends OrdealCommand {
     @Option(
             names = "--resume",
             description =
-                    "Go on with the search that had the same options and --seed. The system must be the same, too.")
+                    "Go on with the search that had the same options and --seed. It is refused if the tested programs have changed.")
     private boolean resumes;
 
     @Option(
@@ -152,9 +152,11 @@ public final class ExploreCommand extends OrdealCommand {
         }
         PrintWriter messages = record.messages();
         SearchSummary summary;
-        try (SearchPrinter printer = new SearchPrinter(record, keepGoing)) {
+        try (Journal journal = openJournal(space);
+                SearchPrinter printer = new SearchPrinter(record, keepGoing)) {
             Exploration exploration =
-                    exploration(space, record.results(), new KnownBugs(knownIds), printer);
+                    new Exploration(
+                            space, journal, record.results(), new KnownBugs(knownIds), printer);
             messages.println(Program.command(typed(Set.of("--seed"))) + " --seed " + chosen);
             record.announceDownload(Choices.system(space.base().system()));
             Interrupt handler = Interrupt.stopping(" the search", exploration::interrupt, messages);
@@ -194,19 +196,27 @@ public final class ExploreCommand extends OrdealCommand {
         return narrowing.space(workload, chosenSeed, systemOptions, record.rules);
     }
 
-    public Exploration exploration(
-            Space space, Path results, KnownBugs known, Exploration.Listener listener) {
+    /// The directory of the journal of a search with these options.
+    public Path journalDirectory(Space space, Path results) {
+        return results.resolve("searches").resolve(title(space, space.base().seed()));
+    }
+
+    /// The file in which nights keep the corpus of searches with these options.
+    public Path corpusFile(Space space, Path results) {
+        return results.resolve("corpus").resolve(title(space) + ".json.gz");
+    }
+
+    private Journal openJournal(Space space) {
         LinuxCluster.requireMachine();
-        Journal journal =
-                new Journal(results.resolve("searches").resolve(title(space, space.base().seed())));
+        Path directory = journalDirectory(space, record.results());
         WrongArgument.when(
-                resumes && !journal.exists(),
+                resumes && !Journal.existsIn(directory),
                 "%s has no search with these options and this seed: leave out --resume",
-                results);
-        if (!resumes) {
-            journal.clear();
-        }
-        return new Exploration(space, journal, results, known, listener);
+                record.results());
+        return WrongArgument.ifRefused(() ->
+                resumes
+                        ? Journal.resume(directory, space.base(), record.messages()::println)
+                        : Journal.begin(directory, space.base(), null));
     }
 
     /// Adds the rules of these options to a stored plan, which may be too old to have any.
@@ -215,9 +225,12 @@ public final class ExploreCommand extends OrdealCommand {
     }
 
     private String title(Space space, long ofSeed) {
+        return title(space) + "-" + ofSeed;
+    }
+
+    private String title(Space space) {
         String subject = space.base().with(List.of()).title().replace("-no-faults", "");
-        return "%s-%s-%s"
-                .formatted(subject, HexFormat.of().toHexDigits(identity().hashCode()), ofSeed);
+        return subject + "-" + HexFormat.of().toHexDigits(identity().hashCode());
     }
 
     /// The options that decide about the tries.

@@ -30,9 +30,7 @@ public final class Corpus {
 
     public void keep(List<Entry> news) {
         if (plans.size() == MOST_PLANS) {
-            plans.sort(
-                    Comparator.comparingInt(
-                            entries -> entries.stream().mapToInt(this::tries).min().orElseThrow()));
+            plans.sort(rarestFirst());
             plans.removeLast();
         }
         plans.add(news);
@@ -61,7 +59,21 @@ public final class Corpus {
                 .map(entry -> entry.feature.subject());
     }
 
-    private int tries(Entry entry) {
+    public List<List<Entry>> rarestPlans(int limit) {
+        return plans.stream().sorted(rarestFirst()).limit(limit).toList();
+    }
+
+    private Comparator<List<Entry>> rarestFirst() {
+        return Comparator.comparingInt(
+                entries -> entries.stream().mapToInt(this::tries).min().orElseThrow());
+    }
+
+    /// Takes over the count of an earlier search. Each search adds one, so that what the program no longer shows does not stay the rarest.
+    public void inheritCount(Feature feature, int tries) {
+        triesByFeature.put(feature, tries + 1);
+    }
+
+    public int tries(Entry entry) {
         return triesByFeature.getOrDefault(entry.feature, 0);
     }
 }

@@ -17,6 +17,7 @@ import dev.ordeal.workloads.triage.KnownBugs;
 import dev.ordeal.workloads.triage.SeenBugs;
 import dev.ordeal.workloads.triage.Triage;
 import dev.ordeal.workloads.triage.Triaged;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,6 +72,9 @@ public final class Exploration {
         this.known = known;
         this.listener = listener;
         plans = new GuidedPlans(space);
+        if (Files.exists(journal.initialCorpus())) {
+            listener.note(CorpusFile.load(journal.initialCorpus(), plans.planner.corpus, space));
+        }
         journal.replay(line -> {
             learn(line);
             line.discoveries().stream()
@@ -104,6 +108,12 @@ public final class Exploration {
             }
         }
         return tally.summary(Reach.of(space, plans), known);
+    }
+
+    /// Stores the best plans for [a later search][Journal#begin]. Call it after [#run].
+    public void saveCorpus(Path file) {
+        plans.endGeneration();
+        CorpusFile.write(file, plans.planner.corpus, space);
     }
 
     /// Ends the search soon, from any thread. A violation that was found is still recorded.
@@ -217,6 +227,7 @@ public final class Exploration {
                 isLearned
                         ? new Journal.Line(plans.delta(seen), discoveries, null)
                         : new Journal.Line(plans.delta(seen.with(Map.of())), discoveries, index);
+        journal.addUsedFiles(result.usedFiles());
         journal.append(line);
         learn(line);
         if (!line.lesson().observation().behaviours().isEmpty()) {

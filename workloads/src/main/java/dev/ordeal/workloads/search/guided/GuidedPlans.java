@@ -93,11 +93,16 @@ final class GuidedPlans implements PlanSource {
                 });
         pending.add(() -> teachPlanner(index, delta, entries));
         if (tries == generationEnd) {
-            pending.forEach(Runnable::run);
-            pending.clear();
-            generationEnd += nextSize;
-            nextSize = Math.min(GENERATION, 2 * nextSize);
+            endGeneration();
         }
+    }
+
+    /// Lets the planner learn from the tries so far.
+    void endGeneration() {
+        pending.forEach(Runnable::run);
+        pending.clear();
+        generationEnd += nextSize;
+        nextSize = Math.min(GENERATION, 2 * nextSize);
     }
 
     private void teachPlanner(int index, CoverageDelta delta, List<Corpus.Entry> entries) {

@@ -9,20 +9,35 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.ProgramFingerprints;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The directory of a search. It has a line for each try as soon as that is over, from which a stopped search goes on, and the plans of
 /// the tries that somebody should look at.
-public record Journal(Path directory) {
+public final class Journal implements AutoCloseable {
+    private static final String TRIES = "tries.jsonl";
+    private static final String LOCK = "lock";
+
+    /// The version of the format, and the fingerprints of the programs. Version 1 did not have this file.
+    private static final String HEADER = "search.json";
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// @param discoveries the bugs that this try was the first to show; version 1 had at most one, as `discovery`
@@ -36,23 +51,113 @@ public record Journal(Path directory) {
                     List<Discovery> discoveries,
             @Nullable Integer unlearnedIndex) {}
 
-    private Path file() {
-        return directory.resolve("tries.jsonl");
+    private final Path directory;
+    private final RunSpec spec;
+    private final FileChannel lock;
+    private final Set<String> usedFiles = new HashSet<>();
+    private ProgramFingerprints programs = ProgramFingerprints.NONE;
+
+    private Journal(Path directory, RunSpec spec) {
+        this.directory = directory;
+        this.spec = spec;
+        lock = lock(directory);
     }
 
-    public boolean exists() {
-        return Files.exists(file());
+    public static boolean existsIn(Path directory) {
+        return Files.exists(directory.resolve(TRIES));
     }
 
-    /// Forgets an earlier search.
-    public void clear() {
+    /// Begins a search, and forgets an earlier one in that directory.
+    ///
+    /// @param corpus a [CorpusFile] to start from, which need not exist; null: none
+    /// @throws RecordException if that search is still running
+    public static Journal begin(Path directory, RunSpec spec, @Nullable Path corpus) {
+        Journal journal = new Journal(directory, spec);
         try {
-            Folders.delete(directory);
-            Files.createDirectories(directory);
-            Files.createFile(file());
+            for (Path old : Folders.list(directory)) {
+                if (!old.endsWith(LOCK)) {
+                    Folders.delete(old);
+                }
+            }
+            if (corpus != null && Files.exists(corpus)) {
+                Files.copy(corpus, journal.initialCorpus());
+            }
+            StoredJson.write(directory.resolve(HEADER), journal.programs);
+            Files.createFile(journal.file());
+            return journal;
+        } catch (IOException e) {
+            journal.close();
+            throw RunDirectory.unwritable(directory, e);
+        }
+    }
+
+    /// Opens a search to go on with it.
+    ///
+    /// @throws RecordException if it is still running, a newer Ordeal wrote it, or the tested system has changed
+    public static Journal resume(Path directory, RunSpec spec, Consumer<String> notes) {
+        Journal journal = new Journal(directory, spec);
+        try {
+            StoredJson.find(directory.resolve(HEADER), ProgramFingerprints.class)
+                    .ifPresentOrElse(
+                            stored -> journal.programs = stored,
+                            () ->
+                                    notes.accept(
+                                            "note: an earlier release began this search, so Ordeal cannot check that its programs are unchanged"));
+            journal.changedPrograms()
+                    .ifPresent(change -> {
+                        throw new RecordException(
+                                change
+                                        + ", so its tries say nothing about today's system: search without --resume");
+                    });
+            return journal;
+        } catch (RuntimeException e) {
+            journal.close();
+            throw e;
+        }
+    }
+
+    /// The kernel releases the lock when a search is killed.
+    private static FileChannel lock(Path directory) {
+        try {
+            FileChannel channel =
+                    FileChannel.open(
+                            Files.createDirectories(directory).resolve(LOCK),
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.WRITE);
+            if (channel.tryLock() != null) {
+                return channel;
+            }
+            channel.close();
+        } catch (OverlappingFileLockException e) {
+            // This process has it.
         } catch (IOException e) {
             throw RunDirectory.unwritable(directory, e);
         }
+        throw new RecordException(
+                "another search is using " + directory + ": wait for it, or choose another --seed");
+    }
+
+    private Optional<String> changedPrograms() {
+        List<String> changes = programs.changes(spec);
+        String others = changes.size() > 1 ? " (and %s more)".formatted(changes.size() - 1) : "";
+        return changes.stream()
+                .findFirst()
+                .map(first -> first + " has changed since this search began" + others);
+    }
+
+    /// Stores the fingerprints of the files that a try has used for the first time.
+    void addUsedFiles(List<String> paths) {
+        List<String> added = paths.stream().filter(usedFiles::add).toList();
+        boolean isFirst = programs.equals(ProgramFingerprints.NONE);
+        if (isFirst || !added.isEmpty()) {
+            programs = (isFirst ? ProgramFingerprints.of(spec) : programs).with(spec, added);
+            StoredJson.write(directory.resolve(HEADER), programs);
+        }
+    }
+
+    /// A copy of the corpus that the search started from, so that it draws the same plans when it is resumed.
+    Path initialCorpus() {
+        return directory.resolve("initial-corpus.json.gz");
     }
 
     void append(Line line) {
@@ -98,5 +203,18 @@ public record Journal(Path directory) {
 
     void keepPlan(int index, Scenario scenario) {
         Folders.write(planOf(index), PlanJson.write(scenario));
+    }
+
+    private Path file() {
+        return directory.resolve(TRIES);
+    }
+
+    @Override
+    public void close() {
+        try {
+            lock.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -1,0 +1,107 @@
+package dev.ordeal.workloads.search.guided;
+
+import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.coverage.Candidate;
+import dev.ordeal.workloads.search.coverage.Corpus;
+import dev.ordeal.workloads.search.coverage.Feature;
+import dev.ordeal.workloads.session.Failure;
+import dev.ordeal.workloads.session.ProgramFingerprints;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/// The best plans of a search, from which a later search starts. They are not run again, only mutated, so they cost no tries.
+///
+/// @param description the fingerprint of the system's description. With another one, the plans may have faults or settings that it forbids
+record CorpusFile(int formatVersion, String description, List<StoredPlan> plans) {
+    private static final int VERSION = 1;
+    private static final int MAX_PLANS = 60;
+
+    record StoredPlan(String plan, long endNanos, List<StoredFeature> features) {}
+
+    /// @param tries how many tries have shown it since, in all searches
+    record StoredFeature(Feature feature, long atNanos, int tries) {}
+
+    static void write(Path file, Corpus corpus, Space space) {
+        List<StoredPlan> plans = new ArrayList<>();
+        for (List<Corpus.Entry> entries : corpus.rarestPlans(MAX_PLANS)) {
+            Candidate plan = entries.getFirst().plan();
+            plans.add(
+                    new StoredPlan(
+                            PlanJson.write(plan.whole()),
+                            plan.endNanos(),
+                            entries.stream()
+                                    .map(entry ->
+                                            new StoredFeature(
+                                                    entry.feature(),
+                                                    entry.atNanos(),
+                                                    corpus.tries(entry)))
+                                    .toList()));
+        }
+        Path partial =
+                file.toAbsolutePath()
+                        .resolveSibling(file.getFileName() + "." + ProcessHandle.current().pid());
+        try {
+            Files.createDirectories(partial.getParent());
+            try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(partial))) {
+                StoredJson.JSON.writeValue(
+                        out,
+                        new CorpusFile(
+                                VERSION, ProgramFingerprints.ofDescription(space.base()), plans));
+            }
+            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw RunDirectory.unwritable(file, e);
+        }
+    }
+
+    /// Adds the stored plans to a corpus, and returns a note for the user. A search is sound without them, so this never fails.
+    static String load(Path file, Corpus corpus, Space space) {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+            CorpusFile stored = StoredJson.JSON.readValue(in, CorpusFile.class);
+            if (stored.formatVersion > VERSION) {
+                return "the corpus of the last search is not used, because a newer Ordeal wrote it";
+            }
+            if (!stored.description.equals(ProgramFingerprints.ofDescription(space.base()))) {
+                return "the corpus of the last search is not used, because the description has changed";
+            }
+            long added = stored.plans.stream().filter(plan -> add(plan, corpus, space)).count();
+            return "starting from the corpus of the last search: "
+                    + Descriptions.many((int) added, "plan");
+        } catch (IOException e) {
+            return "the corpus of the last search cannot be read: "
+                    + Failure.oneLine(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// @return false if the plan does not fit the system as it is now
+    private static boolean add(StoredPlan stored, Corpus corpus, Space space) {
+        Scenario plan;
+        try {
+            plan = PlanJson.read(stored.plan);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+        if (!space.faults(plan.spec().nodes()).containsAll(plan.spec().faults())) {
+            return false;
+        }
+        Candidate candidate = new Candidate(plan, stored.endNanos);
+        corpus.keep(
+                stored.features.stream()
+                        .map(each -> new Corpus.Entry(each.feature, each.atNanos, candidate))
+                        .toList());
+        stored.features.forEach(each -> corpus.inheritCount(each.feature, each.tries));
+        return true;
+    }
+}
