@@ -6,7 +6,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Seen;
-import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.NightSummary;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Sightings;
@@ -49,7 +48,7 @@ import picocli.CommandLine.TypeConversionException;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:no violation, or only known ones",
-            "1:a new violation, or a stored run with another verdict",
+            "1:a new violation (with fail_on: unlisted, any that is not listed), or a stored run with another verdict",
             "2:no new violation, and too little was tested",
             "254:bad arguments, or an invalid suite",
             "255:the environment of a campaign is broken, or the tool itself failed"
@@ -133,7 +132,7 @@ public final class NightlyCommand extends OrdealCommand {
                 return judged.exitCode().number();
             }
             Night night = carryOut(suite, Files.readString(file), judged);
-            report(night, Signatures.read(folder), Night.folder(folder, night.night()));
+            report(suite, night, Signatures.read(folder), Night.folder(folder, night.night()));
             ResultsSite site = new ResultsSite(folder);
             site.delete(site.beyond(suite.keep()));
             return judged.differences().isEmpty() ? night.exitCode() : judged.exitCode().number();
@@ -180,18 +179,19 @@ public final class NightlyCommand extends OrdealCommand {
         }
     }
 
-    private void report(Night night, Signatures signatures, Path folder) throws IOException {
+    private void report(Suite suite, Night night, Signatures signatures, Path folder)
+            throws IOException {
         String summary = NightSummary.markdown(night, signatures);
         Path file = Files.writeString(folder.resolve("summary.md"), summary);
-        Files.writeString(folder.resolve("junit.xml"), junit(night, signatures));
+        Files.writeString(folder.resolve("junit.xml"), junit(suite, night, signatures));
         String page = System.getenv("GITHUB_STEP_SUMMARY");
         if (page != null) {
             Files.writeString(Path.of(page), summary, CREATE, APPEND);
         }
         List<Seen> all = night.signatures();
-        List<Seen> fresh = all.stream().filter(it -> it.state() == State.NEW).toList();
+        List<Seen> failing = all.stream().filter(suite::failsOn).toList();
         if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
-            Stream<Seen> shown = fresh.stream().limit(MAX_ANNOTATIONS);
+            Stream<Seen> shown = failing.stream().limit(MAX_ANNOTATIONS);
             shown.forEach(it -> out().println(annotation(it, signatures)));
         }
         out().println();
@@ -205,7 +205,7 @@ public final class NightlyCommand extends OrdealCommand {
                             seen.title(),
                             seen.runs(),
                             issue);
-            if (fresh.contains(seen)) {
+            if (failing.contains(seen)) {
                 Sightings.Smallest run = signatures.find(seen.id()).orElseThrow().smallest();
                 run.story().forEach(line -> out().println("  " + line));
                 out().printf("  %s%n  %s%n", run.repeats(), run.command());
@@ -218,7 +218,13 @@ public final class NightlyCommand extends OrdealCommand {
 
     private static String annotation(Seen seen, Signatures signatures) {
         Sightings all = signatures.find(seen.id()).orElseThrow();
-        String title = escaped("new violation " + seen.id() + ": " + seen.title());
+        String title =
+                escaped(
+                        seen.state().name().toLowerCase(Locale.ROOT)
+                                + " violation "
+                                + seen.id()
+                                + ": "
+                                + seen.title());
         return "::error title=%s::%s"
                 .formatted(
                         title.replace(":", "%3A").replace(",", "%2C"),
@@ -229,7 +235,7 @@ public final class NightlyCommand extends OrdealCommand {
         return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
     }
 
-    private static String junit(Night night, Signatures signatures) {
+    private static String junit(Suite suite, Night night, Signatures signatures) {
         List<String> suites = new ArrayList<>();
         for (Night.Campaign campaign : night.campaigns()) {
             List<JUnitReport.Case> cases = new ArrayList<>();
@@ -241,7 +247,7 @@ public final class NightlyCommand extends OrdealCommand {
             for (Seen seen : night.signatures()) {
                 Sightings all = signatures.find(seen.id()).orElseThrow();
                 if (all.campaign().equals(campaign.name())) {
-                    cases.add(testCase(seen, all));
+                    cases.add(testCase(suite, seen, all));
                 }
             }
             String name = night.suite() + "." + campaign.name();
@@ -250,12 +256,12 @@ public final class NightlyCommand extends OrdealCommand {
         return JUnitReport.suites(suites);
     }
 
-    private static JUnitReport.Case testCase(Seen seen, Sightings known) {
+    private static JUnitReport.Case testCase(Suite suite, Seen seen, Sightings known) {
         String state = seen.state().name().toLowerCase(Locale.ROOT);
         String kind =
                 switch (seen.state()) {
                     case NEW -> "failure";
-                    case KNOWN -> "skipped";
+                    case KNOWN -> suite.failsOn(seen) ? "failure" : "skipped";
                     case GONE -> "";
                 };
         return new JUnitReport.Case(

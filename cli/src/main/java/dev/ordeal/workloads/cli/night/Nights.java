@@ -147,9 +147,15 @@ record Nights(Path results) {
                 warnings.add(it.name() + ": never struck: " + String.join(", ", it.neverStruck()));
             }
         }
-        if (seen.stream().anyMatch(it -> it.state() == State.NEW)) {
+        if (seen.stream().anyMatch(suite::failsOn)) {
             codes.add(ExitCode.VIOLATED);
         }
+        seen.stream()
+                .filter(bug -> bug.state() == State.KNOWN && suite.failsOn(bug))
+                .forEach(bug ->
+                        warnings.add(
+                                bug.id()
+                                        + " fails the job until it is fixed, or listed under known"));
         return ExitCode.worst(codes);
     }
 

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.night;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.ordeal.results.night.Night;
 import dev.ordeal.results.site.Retention;
 import dev.ordeal.systems.yaml.Section;
 import dev.ordeal.workloads.cli.terminal.Durations;
@@ -20,9 +21,12 @@ import java.util.stream.Stream;
 import picocli.CommandLine.TypeConversionException;
 
 /// What a night tests. docs/nightly.md explains the file.
+///
+/// @param failsOnUnlisted whether a violation fails every night that sees it, and not only the first, unless `known` lists it
 record Suite(
         String name,
         Duration budget,
+        boolean failsOnUnlisted,
         int goneAfter,
         int undecidedPercent,
         Retention keep,
@@ -38,8 +42,17 @@ record Suite(
 
     record Known(String issue, LocalDate until) {}
 
+    boolean failsOn(Night.Seen seen) {
+        return switch (seen.state()) {
+            case NEW -> true;
+            case KNOWN -> failsOnUnlisted && !known.containsKey(seen.id());
+            case GONE -> false;
+        };
+    }
+
     Suite within(Duration other) {
-        return new Suite(name, other, goneAfter, undecidedPercent, keep, known, campaigns);
+        return new Suite(
+                name, other, failsOnUnlisted, goneAfter, undecidedPercent, keep, known, campaigns);
     }
 
     /// @throws dev.ordeal.nemesis.system.InvalidSystemException with all problems of the file
@@ -52,6 +65,10 @@ record Suite(
         Duration budget = budget(all);
         int goneAfter = all.number("gone_after", 1, 1_000).orElse(1);
         int undecided = all.number("undecided_percent", 0, 100).orElse(10);
+        String failOn = all.optionalText("fail_on").orElse("new");
+        if (!List.of("new", "unlisted").contains(failOn)) {
+            all.problem("fail_on", "fail_on must be new or unlisted, not " + failOn);
+        }
         Retention keep = keep(all);
         Map<String, Known> known = new LinkedHashMap<>();
         each(all, "known", (id, section) -> known.put(id, known(section)));
@@ -63,7 +80,15 @@ record Suite(
             all.problem("campaigns", "there is no campaign: write  " + example);
         }
         all.nothingElse();
-        return new Suite(name, budget, goneAfter, undecided, keep, known, campaigns);
+        return new Suite(
+                name,
+                budget,
+                failOn.equals("unlisted"),
+                goneAfter,
+                undecided,
+                keep,
+                known,
+                campaigns);
     }
 
     private static void each(Section all, String key, BiConsumer<String, Section> reader) {

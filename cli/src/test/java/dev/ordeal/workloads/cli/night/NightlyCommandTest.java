@@ -37,12 +37,14 @@ final class NightlyCommandTest {
         return Night.read(folder, date).orElseThrow();
     }
 
-    private int night(String date, String options) throws IOException {
+    private int night(String date, String options, String... suiteLines) throws IOException {
         String campaign = "run: register, system: primary-backup, cluster: sim, time: 2s, runs: 2";
         Path suite =
                 Files.writeString(
                         folder.resolve("suite.yaml"),
-                        "campaigns: {nodes: {%s%s}}".formatted(campaign, options));
+                        "campaigns: {nodes: {%s%s}}".formatted(campaign, options)
+                                + "\n"
+                                + String.join("\n", suiteLines));
         return ordeal(
                 "nightly",
                 suite.toString(),
@@ -75,6 +77,26 @@ final class NightlyCommandTest {
         assertThat(summary("2026-03-03").signatures())
                 .extracting(Seen::id, Seen::state)
                 .containsExactly(tuple(seen.id(), State.GONE));
+    }
+
+    @Test
+    void aSuiteCanFailUntilAViolationIsListed() throws IOException {
+        String stale = ", rate: 2000, keys: 1, bug: backup-reads";
+        String strict = "fail_on: unlisted";
+        assertThat(night("2026-03-01", stale, strict)).isOne();
+        String id = summary("2026-03-01").signatures().getFirst().id();
+
+        assertThat(night("2026-03-02", stale, strict)).isOne();
+        assertThat(out.toString()).contains("KNOWN " + id, "until it is fixed");
+        assertThat(folder.resolve("nights/2026-03-02/junit.xml")).content().contains("<failure");
+
+        assertThat(
+                        night(
+                                "2026-03-03",
+                                stale,
+                                strict,
+                                "known: {'%s': {issue: '17', until: 2027-01-01}}".formatted(id)))
+                .isZero();
     }
 
     /// One run is too short for four kinds of faults, which makes the night undecided, and not the run.
