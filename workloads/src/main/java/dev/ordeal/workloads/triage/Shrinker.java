@@ -73,6 +73,10 @@ final class Shrinker {
     private final List<Fault> tolerated;
     private final IntPredicate mayHaveNodes;
     private final Map<Integer, Boolean> worksByNodes = new HashMap<>();
+
+    /// How many strikes the plan had when milder faults were last tried.
+    private int strikesAtMilderFaults;
+
     private Scenario best;
     private Outcome outcome;
 
@@ -173,6 +177,9 @@ final class Shrinker {
     }
 
     private void milderFaults() {
+        if (!isSimulated && best.plan().strikes().size() == strikesAtMilderFaults) {
+            return;
+        }
         List<Scenario> variants;
         do {
             List<Scenario> milder = new MilderFaults(best, tolerated).variants().toList();
@@ -184,6 +191,7 @@ final class Shrinker {
                                             .map(plan -> plan.withSeed(plan.spec().seed() + more)))
                             .toList();
         } while (take(variants).isPresent());
+        strikesAtMilderFaults = best.plan().strikes().size();
     }
 
     private void endOfLoad() {

@@ -27,7 +27,7 @@ import java.util.Objects;
 
 /// `ordeal explore` as a library: runs [GuidedPlans] in a [Search], writes the [Journal], and triages violations. It prints nothing.
 public final class Exploration {
-    private static final int MIN_SHRINKING_RUNS = 80;
+    private static final int MIN_SHRINKING_RUNS = 120;
     private static final int MAX_SHRINKING_RUNS = 500;
 
     /// Follows a search, on the thread that runs it.

@@ -1,0 +1,187 @@
+package dev.ordeal.workloads.triage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.results.night.Sightings;
+import dev.ordeal.results.night.Signature;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.guided.ExploredStore;
+import dev.ordeal.workloads.sim.Simulation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class BugIdTest {
+    private static final String REGISTER = "linearizable register";
+    private static final List<String> OLD_SHAPE = List.of("the leader changes");
+
+    @TempDir private Path directory;
+
+    private static Scenario plan(String... faults) {
+        RunSpec spec = ExploredStore.spec("etcd", 3);
+        return Scenario.of(spec, Simulation.calm(spec))
+                .withTiming(Timing.CALM)
+                .withStrikes(
+                        IntStream.range(0, faults.length)
+                                .mapToObj(i ->
+                                        new Strike(i + 1, i, 1_000, Faults.named(faults[i]), i))
+                                .toList());
+    }
+
+    private static Finding violated(String check, String... kinds) {
+        return new Finding(
+                check,
+                new Verdict.Violated(
+                        "violated",
+                        Stream.of(kinds).map(kind -> new Evidence(kind, kind, List.of())).toList()),
+                Map.of());
+    }
+
+    private static Violation violation(String kind, Scenario plan) {
+        Judgement judgement = new Judgement(List.of(violated(REGISTER, kind)));
+        return new Violation(BugId.first(plan, judgement).orElseThrow(), plan, judgement);
+    }
+
+    private static BugId bug(String kind, String... faults) {
+        return violation(kind, plan(faults)).bug();
+    }
+
+    @Test
+    void theAnomalyAndTheClassOfFaultTellBugsApart() {
+        assertThat(bug("stale read", "pause one"))
+                .isEqualTo(bug("stale read", "partition leader", "hold message"));
+        assertThat(
+                        List.of(
+                                bug("stale read"),
+                                bug("stale read", "pause one"),
+                                bug("stale read", "pause one", "kill one"),
+                                bug("stale read", "power all"),
+                                bug("lost write", "power all"),
+                                bug("G1a"),
+                                bug("G2")))
+                .allMatch(bug -> BugId.of(bug.toSignature()).equals(bug))
+                .map(BugId::id)
+                .doesNotHaveDuplicates();
+    }
+
+    /// Suites list bugs by their id.
+    @Test
+    void theIdIsStable() {
+        assertThat(new BugId("foreign-raft", REGISTER, "stale read", FaultClass.LOST_WRITES).id())
+                .isEqualTo("47b88845bd");
+    }
+
+    @Test
+    void aDescriptionMayMove() throws IOException {
+        Path here = ExploredStore.in(directory);
+        Path there = ExploredStore.in(Files.createDirectory(directory.resolve("moved")));
+
+        assertThat(violation("stale read", plan().of(here.toString())).bug())
+                .isEqualTo(violation("stale read", plan().of(there.toString())).bug());
+    }
+
+    @Test
+    void oneCrashHidesNeitherAnotherNorAnAnomaly() {
+        Judgement judgement =
+                new Judgement(
+                        List.of(
+                                violated(
+                                        "nodes",
+                                        "panic: page 17",
+                                        "panic: page 4",
+                                        "assertion failed"),
+                                violated(REGISTER, "lost write", "stale read"),
+                                violated("progress", "")));
+
+        assertThat(BugId.allIn(plan(), judgement))
+                .map(BugId::symptom)
+                .containsExactly("panic: page N", "assertion failed", "lost write");
+    }
+
+    @Test
+    void aListedIdOfAnEarlierReleaseMatchesOnlyItsOwnBug() {
+        Signature old = new Signature("etcd", REGISTER, "stale read", "", OLD_SHAPE);
+        KnownBugs known = new KnownBugs(List.of(old.id()));
+
+        assertThat(known.match(violation("stale read", plan("pause one")))).contains(old);
+        assertThat(known.match(violation("stale read", plan("power one")))).isEmpty();
+        assertThat(known.match(violation("lost write", plan("pause one")))).isEmpty();
+    }
+
+    @Test
+    void theStoredPlanOfAnEarlierReleaseTellsAKillFromAPowerFailure() {
+        Signature old =
+                new Signature(
+                        "etcd",
+                        REGISTER,
+                        "stale read",
+                        "",
+                        List.of("the leader changes", "nodes restart"));
+        KnownBugs known = new KnownBugs(List.of(old.id()));
+        known.add(
+                Sightings.once(
+                        old,
+                        "search",
+                        "",
+                        new Sightings.Sight("2026-03-01", ""),
+                        "",
+                        List.of(),
+                        List.of()),
+                () -> Optional.of(plan("kill one")));
+
+        assertThat(known.match(violation("stale read", plan("kill all")))).contains(old);
+        assertThat(known.match(violation("stale read", plan("partition one")))).contains(old);
+        assertThat(known.match(violation("stale read", plan("power one")))).isEmpty();
+    }
+
+    @Test
+    void triesWithHarsherFaultsThanTheirBugAreTriagedLessAndLessOften() {
+        BugId harsh = bug("stale read", "power one");
+        BugId mild = bug("stale read", "pause one");
+        SeenBugs seen = new SeenBugs();
+        List<Integer> triaged = new ArrayList<>();
+        for (int number = 1; number <= 100; number++) {
+            if (seen.needsTriage(harsh)) {
+                triaged.add(number);
+                seen.add(harsh, mild, mild.toSignature());
+            } else {
+                assertThat(seen.count(harsh)).isEqualTo(mild.toSignature());
+            }
+        }
+
+        assertThat(triaged).containsExactly(1, 4, 16, 64);
+        assertThat(seen.needsTriage(mild)).isFalse();
+        assertThat(seen.needsTriage(bug("stale read"))).isTrue();
+    }
+
+    @Test
+    void milderVariantsHaveOnlyToleratedFaults() {
+        MilderFaults milder =
+                new MilderFaults(
+                        plan("power all"),
+                        Stream.of("kill all", "pause one").map(Faults::named).toList());
+
+        assertThat(
+                        milder.variants()
+                                .map(variant ->
+                                        variant.spec().faults().stream().map(Fault::text).toList()))
+                .containsExactly(List.of(), List.of("pause one"), List.of("kill all"));
+    }
+}
