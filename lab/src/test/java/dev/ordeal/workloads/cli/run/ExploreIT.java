@@ -52,7 +52,7 @@ final class ExploreIT {
         explore(1, "--tries 200");
         Path run = directory.resolve("results/latest").toRealPath();
 
-        assertThat(out.toString()).contains("It became ", "to test a fix: ");
+        assertThat(out.toString()).contains("It became ", "to keep it as a regression test: ");
         assertThat(run.resolve("report.html")).content().contains("When it became inevitable");
         assertThat(Plans.read(run.resolve("plan.json")).plan().strikes()).hasSizeBetween(1, 3);
         ordeal(1, "replay " + run.resolve("plan.json"));
@@ -60,7 +60,11 @@ final class ExploreIT {
                 .hasSameBinaryContentAs(run.resolve("history.jsonl"));
 
         ExploredStore.in(directory, "environment: {SAVE: rename}");
-        String wholePlan = out.toString().replaceFirst("(?s).* --around (\\S+).*", "$1");
+        String index = out.toString().replaceFirst("(?s).*VIOLATED: try (\\d+).*", "$1");
+        Path wholePlan =
+                Folders.list(directory.resolve("results/searches"))
+                        .getFirst()
+                        .resolve("try-" + index + ".plan.json");
         explore(0, "--tries 12 --around " + wholePlan);
     }
 
@@ -96,6 +100,54 @@ final class ExploreIT {
         explore(0, "--tries 14 --time 2s --faults pause --start-timeout 2s");
         assertThat(out.toString())
                 .contains("it answered nothing with the drawn latencies", " 0 failed");
+    }
+
+    private void beforeListening(String code) throws IOException {
+        Path store = directory.resolve("store.py");
+        Files.writeString(
+                store, Files.readString(store).replace("listener = ", code + "\nlistener = "));
+    }
+
+    /// The nodes of the store do not replicate.
+    @Test
+    void aViolationWithAnotherNumberOfNodesIsAFinding() throws IOException {
+        Path system = ExploredStore.in(directory, CORRECT);
+        Files.writeString(
+                system,
+                Files.readString(system)
+                        .replace("nodes: 1", "nodes: 2")
+                        .replace("\"{data}\"", "\"{data}\", \"{peers:{id}}\""));
+        beforeListening("if 'n2' not in sys.argv[3]: print('panic: alone', flush=True)");
+
+        explore(1, "--tries 2 --faults none --shrink 0s --ignore linearizable");
+
+        assertThat(out.toString()).contains("VIOLATED: try 1", "panic: alone");
+    }
+
+    @Test
+    void aNodeThatSpinsMakesTheSearchUndecided() throws IOException {
+        ExploredStore.in(directory, CORRECT);
+        beforeListening("import itertools; sum(itertools.count())");
+
+        explore(2, "--tries 1");
+
+        assertThat(out.toString()).contains("a node may be spinning", "try-0.plan.json");
+    }
+
+    @Test
+    void aKnownBugHidesNoOther() throws IOException {
+        ExploredStore.in(directory, CORRECT);
+        beforeListening("print('panic: known', flush=True)");
+        explore(1, "--tries 1");
+        String options =
+                "--tries 8 --faults kill --known "
+                        + out.toString().replaceFirst("(?s).*\nbug (\\w+): .*", "$1");
+
+        explore(0, options);
+        assertThat(out.toString()).contains("VALID: no new violation");
+
+        beforeListening("print('panic: another', flush=True)");
+        explore(1, options);
     }
 
     @Test
