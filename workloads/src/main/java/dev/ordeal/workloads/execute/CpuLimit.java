@@ -7,6 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.DoubleAccumulator;
 import org.jspecify.annotations.Nullable;
 
 /// Ends a run in virtual time that makes no headway, for example because a node spins. It counts CPU time, so that a busy machine does not
@@ -19,16 +20,19 @@ final class CpuLimit implements AutoCloseable {
     /// A deadlock uses no CPU, so this share of the elapsed time counts, too.
     private static final double ELAPSED_SHARE = 0.05;
 
-    /// With fewer healthy runs than this, their cost says little about the next one.
-    private static final int MIN_HEALTHY_RUNS = 8;
+    /// What a new JVM may use before its run is expected to advance.
+    private static final int LOADING_SECONDS = 15;
 
-    private static volatile Healthy healthy = new Healthy(0, 0, 0);
-
-    /// The highest cost and the longest stall of the runs that this process has completed.
-    private record Healthy(long runs, double seconds, double stallSeconds) {}
+    /// The longest stall of a completed run in this process; negative before the first.
+    private static final DoubleAccumulator HEALTHY_STALL_SECONDS =
+            new DoubleAccumulator(Math::max, -1);
 
     private final SimulatedJvm jvm;
-    private final double maxStallSeconds;
+
+    /// Whether the JVM has loaded the tool already, which stalls its first run.
+    private final boolean isWarm;
+
+    private double maxStallSeconds;
     private final double maxSeconds;
     private @Nullable Future<?> ticks;
 
@@ -40,11 +44,12 @@ final class CpuLimit implements AutoCloseable {
     private double stallSeconds;
 
     private double longestStallSeconds;
-    private boolean isStopping;
+
     private @Nullable String whyExceeded;
 
     private CpuLimit(SimulatedJvm jvm, Scenario plan) {
         this.jvm = jvm;
+        isWarm = !jvm.isNew();
         long timeoutSeconds =
                 Math.max(
                         plan.rules().startTimeout().toSeconds(),
@@ -67,29 +72,22 @@ final class CpuLimit implements AutoCloseable {
         return limit;
     }
 
-    /// Ends the run as soon as its virtual time advances. A run that is far slower than all healthy ones has exceeded its limit instead:
-    /// the end of a budget must not hide a node that spins.
+    /// Ends the run as soon as its virtual time advances. If that has stalled for far longer than in any completed run, the run has exceeded
+    /// its limit instead: the end of a budget must not hide a node that spins.
     synchronized void stopIfHealthy() {
-        isStopping = true;
-
-        if (healthy.runs >= MIN_HEALTHY_RUNS && usedSeconds > 10 + 10 * healthy.seconds) {
-            exceed(
-                    "the run had used %s s of CPU, over ten times as much as any other",
-                    usedSeconds);
+        if (HEALTHY_STALL_SECONDS.get() < 0) {
+            jvm.kill();
+            return;
         }
+        maxStallSeconds = Math.min(maxStallSeconds, 3 + 3 * HEALTHY_STALL_SECONDS.get());
+        enforce();
         jvm.killAtNextProgress();
     }
 
     synchronized void countAsHealthy() {
-        addHealthy(usedSeconds, longestStallSeconds);
-    }
-
-    private static synchronized void addHealthy(double seconds, double stallSeconds) {
-        healthy =
-                new Healthy(
-                        healthy.runs + 1,
-                        Math.max(healthy.seconds, seconds),
-                        Math.max(healthy.stallSeconds, stallSeconds));
+        if (isWarm) {
+            HEALTHY_STALL_SECONDS.accumulate(longestStallSeconds);
+        }
     }
 
     synchronized Optional<String> whyExceeded() {
@@ -105,13 +103,17 @@ final class CpuLimit implements AutoCloseable {
         lastCpuSeconds = cpuSeconds;
         usedSeconds += step;
         long virtualNanos = jvm.virtualNanos();
-        stallSeconds = virtualNanos == lastVirtualNanos ? stallSeconds + step : 0;
+        boolean isLoading = !isWarm && virtualNanos == 0 && usedSeconds < LOADING_SECONDS;
+        stallSeconds = virtualNanos == lastVirtualNanos && !isLoading ? stallSeconds + step : 0;
         lastVirtualNanos = virtualNanos;
         longestStallSeconds = Math.max(longestStallSeconds, stallSeconds);
 
-        if (stallSeconds > maxStallSeconds
-                || (isStopping && stallSeconds > 4 + 4 * healthy.stallSeconds)) {
-            exceed("virtual time stood still for %s s of CPU", stallSeconds);
+        enforce();
+    }
+
+    private void enforce() {
+        if (longestStallSeconds > maxStallSeconds) {
+            exceed("virtual time stood still for %s s of CPU", longestStallSeconds);
         } else if (usedSeconds > maxSeconds) {
             exceed("the run did not end within %s s of CPU", usedSeconds);
         }

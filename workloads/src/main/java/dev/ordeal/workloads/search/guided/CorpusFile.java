@@ -78,7 +78,7 @@ record CorpusFile(int formatVersion, String description, List<StoredPlan> plans)
             }
             long added = stored.plans.stream().filter(plan -> add(plan, corpus, space)).count();
             return "starting from the corpus of the last search: "
-                    + Descriptions.many((int) added, "plan");
+                    + Descriptions.many(added, "plan");
         } catch (IOException e) {
             return "the corpus of the last search cannot be read: "
                     + Failure.oneLine(String.valueOf(e.getMessage()));
