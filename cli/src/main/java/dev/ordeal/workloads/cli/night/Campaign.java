@@ -8,6 +8,7 @@ import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.CommandSource;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.regression.RegressionFile;
 import dev.ordeal.workloads.run.RunException;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.sim.Draw;
@@ -118,7 +119,7 @@ record Campaign(
             List<Path> plans = Plans.in(Path.of(subject));
             String problem = "the directory %s has no plan, which is a file that ends in .json";
             WrongArgument.when(plans.isEmpty(), problem, subject);
-            plans.forEach(Plans::read);
+            plans.forEach(RegressionFile::read);
         }
     }
 

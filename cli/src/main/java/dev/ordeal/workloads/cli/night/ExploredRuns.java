@@ -97,7 +97,7 @@ record ExploredRuns(Violations violations, NightTriage triage, Path results, Pri
                                 found.violation().sentence(),
                                 typed,
                                 List.of());
-                        triage.keepIfSmaller(found);
+                        triage.keepIfSmaller(found.signature(), found);
                     }
                 };
         LinuxCluster.requireMachine();

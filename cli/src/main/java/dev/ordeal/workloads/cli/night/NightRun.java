@@ -47,7 +47,7 @@ final class NightRun {
         Turn turn = new Turn(campaign, ledger, seeds, budgetSeconds(campaign));
         switch (campaign.kind()) {
             case SIM -> new SimulatedRuns(violations, triage).search(turn);
-            case PLANS -> new StoredPlans(triage).search(turn);
+            case PLANS -> new StoredPlans(violations, triage, results, out).search(turn);
             case RUN -> new RecordedRuns(turn, triage, results, out).search();
             case EXPLORE -> new ExploredRuns(violations, triage, results, out).search(turn);
             case SCOREBOARD, BOARD -> boards.search(turn);

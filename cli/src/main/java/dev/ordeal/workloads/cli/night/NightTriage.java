@@ -77,7 +77,7 @@ final class NightTriage {
             seenBugs.add(suspect, smallest.bug(), signature);
             violations.add(turn.campaign(), signature, smallest.sentence(), command, seeds);
             if (triaged.isPresent()) {
-                keepIfSmaller(triaged.get());
+                keepIfSmaller(signature, triaged.get());
             } else if (violations.planOf(signature).isEmpty()) {
                 violations.keep(signature, plan, repeats(violation), story);
             }
@@ -112,15 +112,15 @@ final class NightTriage {
                         RUNS_FOR_KNOWN,
                         Duration.ofSeconds(Math.max(0, (long) turn.secondsLeft() / 20)))
                 .shrinkIfPossible(plan, bug)
-                .ifPresent(
-                        shrunk -> keepIfSmaller(new Triaged.Known(shrunk.violation(), signature)));
+                .ifPresent(shrunk ->
+                        keepIfSmaller(signature, new Triaged.Known(shrunk.violation(), signature)));
     }
 
     /// Stores the plan of a finding, unless its bug already has one that is as small. The story belongs to the plan, so it needs a record.
-    void keepIfSmaller(Triaged found) {
+    void keepIfSmaller(Signature signature, Triaged found) {
         Violation violation = found.violation();
         if (violations
-                .planOf(found.signature())
+                .planOf(signature)
                 .filter(stored -> BY_SIZE.compare(stored, violation.plan()) <= 0)
                 .isPresent()) {
             return;
@@ -131,10 +131,7 @@ final class NightTriage {
                         : new Triage(results, new Cancellation()).confirm(violation);
         recorded.ifPresent(run ->
                 violations.keep(
-                        found.signature(),
-                        violation.plan(),
-                        repeats(violation),
-                        run.judged().story()));
+                        signature, violation.plan(), repeats(violation), run.judged().story()));
     }
 
     private Triage triage(Turn turn, Scenario plan) {
