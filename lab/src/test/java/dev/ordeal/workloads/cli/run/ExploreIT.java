@@ -88,7 +88,7 @@ final class ExploreIT {
     }
 
     @Test
-    void aSystemThatNeedsQuickDisksStillGetsAVerdict() throws IOException {
+    void aSystemThatNeedsQuickDisksIsUndecidedAndFailsNoTry() throws IOException {
         ExploredStore.in(directory, CORRECT);
         Path client = directory.resolve("client.py");
         Files.writeString(
@@ -97,9 +97,12 @@ final class ExploreIT {
                         .replace(
                                 "connection.connect(",
                                 "connection.settimeout(0.02); connection.connect("));
-        explore(0, "--tries 14 --time 2s --faults pause --start-timeout 2s");
+        explore(2, "--tries 14 --time 2s --faults pause --start-timeout 2s");
         assertThat(out.toString())
-                .contains("it answered nothing with the drawn latencies", " 0 failed");
+                .contains(
+                        "it answered nothing with the drawn latencies",
+                        "it tested too little",
+                        " 0 failed");
     }
 
     private void beforeListening(String code) throws IOException {
