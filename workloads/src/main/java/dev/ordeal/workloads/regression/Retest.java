@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -96,25 +97,32 @@ public final class Retest {
         long tries = Objects.requireNonNullElse(maxTries, defaultTries);
         RetestTally tally = new RetestTally(regression, Math.min(tries, defaultTries / 4));
         RetestPlans plans = new RetestPlans(regression, seed);
+        AtomicReference<@Nullable Tried> firstOther = new AtomicReference<>();
+        Search.Listener<Tried> listener =
+                tried -> {
+                    plans.learn(tried.run.outcome().history());
+                    tally.count(tried.run);
+                    Optional<BugId> bug = regression.expectedIn(tried.run.outcome().judgement());
+                    if (bug.isPresent()) {
+                        tally.addViolation(bug.get(), confirm(tried, bug.get()).orElse(null));
+                    } else if (tried.run.result() == ExitCode.VIOLATED) {
+                        // The search goes on, because one bug can have several symptoms.
+                        firstOther.compareAndSet(null, tried);
+                    }
+                    progress.accept(tally.tries());
+                    return !tally.isStillThere() && !tally.keepsFailing();
+                };
         if (tally.missingCheck().isEmpty() && !cancellation.isCancelled()) {
             new Search(plan.spec().cluster(), cancellation)
                     .within(budget)
                     .atMost(tries)
-                    .run(
-                            plans,
-                            this::tryPlan,
-                            tried -> {
-                                plans.learn(tried.run.outcome().history());
-                                Optional<BugId> bug = tally.count(tried.run);
-                                if (bug.isPresent()) {
-                                    confirm(tried, bug.get())
-                                            .ifPresentOrElse(
-                                                    tally::addConfirmed,
-                                                    () -> tally.addUnconfirmed(bug.get()));
-                                }
-                                progress.accept(tally.tries());
-                                return !tally.isSettled();
-                            });
+                    .run(plans, this::tryPlan, listener);
+        }
+        Tried other = firstOther.get();
+        if (other != null && !tally.isStillThere()) {
+            BugId bug =
+                    BugId.first(other.run.plan(), other.run.outcome().judgement()).orElseThrow();
+            tally.addViolation(bug, confirm(other, bug).orElse(null));
         }
         return tally.result(cancellation.isCancelled());
     }

@@ -33,17 +33,10 @@ final class RetestTally {
         this.minTries = minTries;
     }
 
-    /// Counts a try, and returns its bug if that would change the answer. The caller must then try to confirm it.
-    Optional<BugId> count(Try run) {
+    void count(Try run) {
         tries++;
         failuresInARow = run.result() == ExitCode.FAILED ? failuresInARow + 1 : 0;
         Judgement judgement = run.outcome().judgement();
-        if (run.result() == ExitCode.VIOLATED) {
-            return regression
-                    .expectedIn(judgement)
-                    .or(() ->
-                            other == null ? BugId.first(run.plan(), judgement) : Optional.empty());
-        }
         if (doubt == null) {
             doubt = run.doubt().map(why -> "try " + tries + " has no verdict: " + why).orElse(null);
         }
@@ -53,28 +46,29 @@ final class RetestTally {
             whyNotValid = judgement.verdict().sentence();
         }
         injectedFaults.addAll(Regression.faultsIn(run.outcome().history()));
-        return Optional.empty();
     }
 
-    void addConfirmed(Confirmed finding) {
-        if (regression.expectedIn(finding.judged().judgement()).isPresent()) {
+    /// @param finding null if a recorded run did not repeat it
+    void addViolation(BugId bug, @Nullable Confirmed finding) {
+        if (finding == null) {
+            doubt = "a try was violated, but not again in a new process: " + bug.title();
+        } else if (regression.expectedIn(finding.judged().judgement()).isPresent()) {
             expected = finding;
         } else {
             other = finding;
         }
     }
 
-    void addUnconfirmed(BugId bug) {
-        doubt = "try " + tries + " was violated, but not again in a new process: " + bug.title();
-    }
-
     int tries() {
         return tries;
     }
 
-    /// Another violation does not end the retest, because one bug can have several symptoms.
-    boolean isSettled() {
-        return expected != null || failuresInARow >= Search.MAX_FAILURES;
+    boolean isStillThere() {
+        return expected != null;
+    }
+
+    boolean keepsFailing() {
+        return failuresInARow >= Search.MAX_FAILURES;
     }
 
     /// The check that found the bug, if it no longer judges the plan.

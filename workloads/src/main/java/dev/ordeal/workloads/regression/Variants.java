@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /// The plans around a finding. A shrunk plan fits one build of a program exactly: who leads, how long an election takes, which request is in
-/// flight. Its variants have the same faults, with other nodes in the roles, other times and randomness, and more load. Pure.
+/// flight. Its variants have the same faults, with other nodes in the roles, other times and randomness, and more or less load. Pure.
 final class Variants implements PlanSource {
     /// So many of the first variants only move the roles: all permutations of three nodes.
     private static final int PERMUTATIONS = 6;
@@ -31,6 +31,8 @@ final class Variants implements PlanSource {
     private static final int STRETCH_PERCENT = 80;
     private static final int JITTER_PERCENT = 50;
     private static final int LOAD_PERCENT = 60;
+    private static final int THIN_PERCENT = 50;
+    private static final int MANY_OPERATIONS = 30;
     private static final int CLIENTS_PER_NODE = 6;
 
     /// The operations of the heaviest added load, however short the plan is.
@@ -95,6 +97,9 @@ final class Variants implements PlanSource {
         // Without a timing, only other times make another run of the same seed.
         if (variant.timing() == null || rng.percent(STRETCH_PERCENT)) {
             variant = stretched(variant, rng);
+        }
+        if (variant.plan().arrivals().size() > MANY_OPERATIONS && rng.percent(THIN_PERCENT)) {
+            return thinned(variant, rng);
         }
         return rng.percent(LOAD_PERCENT) ? loaded(variant, rng) : variant;
     }
@@ -210,6 +215,15 @@ final class Variants implements PlanSource {
                 ? warped.with(
                         warped.spec().withClientPace(warped.spec().rate(), timeout), warped.plan())
                 : warped;
+    }
+
+    /// A heavy load can hide a symptom: a lost write is soon overwritten.
+    private static Scenario thinned(Scenario variant, Rng rng) {
+        int keptPercent = (int) rng.logBetween(15, 80);
+        return variant.withArrivals(
+                variant.plan().arrivals().stream()
+                        .filter(arrival -> rng.percent(keptPercent))
+                        .toList());
     }
 
     private Scenario loaded(Scenario variant, Rng rng) {
