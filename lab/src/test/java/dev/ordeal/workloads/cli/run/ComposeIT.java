@@ -120,6 +120,26 @@ final class ComposeIT {
     }
 
     @Test
+    void aKeptFindingIsRetestedInAnotherCheckoutWithRebuiltImages() throws Exception {
+        Path first = copyOfShop("kept");
+        assertThat(ordeal(first, Map.of(), RUN + "--faults pause:api,kill:worker --seeds 1..20"))
+                .endsWith("exit code 1");
+        Path clone = copyOfShop("clone");
+        assertThat(ordeal(first, Map.of(), "keep results/latest sales.json"))
+                .endsWith("exit code 0");
+        Files.copy(first.resolve("sales.json"), clone.resolve("sales.json"));
+        Folders.delete(folder.resolve("kept"));
+        replace(clone.resolve("start-redis.sh"), "chown", "sleep 0.3; chown");
+
+        assertThat(ordeal(clone, Map.of(), "retest sales.json"))
+                .contains("still there")
+                .endsWith("exit code 1");
+        assertThat(ordeal(clone, Map.of("FIXES", "fence,dedupe"), "retest sales.json --tries 6"))
+                .contains("not found again in 6 tries")
+                .endsWith("exit code 0");
+    }
+
+    @Test
     void theFixedShopIsValidAfterAJobAndPowerFailures() throws Exception {
         Path directory = copyOfShop("fixed");
         replace(
