@@ -136,6 +136,18 @@ final class RetestTest {
     }
 
     @Test
+    void aPlanThatShrinkingLeftWithoutFinalReadsGetsAVerdict() throws InterruptedException {
+        Regression stored =
+                RegressionFile.read(
+                        Path.of(
+                                System.getProperty("ordeal.home"),
+                                "suites/plans/ack-on-append.json"));
+        assertThat(stored.plan().plan().finalReads()).isEmpty();
+        assertThat(retest().run(stored.with(stored.plan().planting(null))).sentence())
+                .startsWith("VALID");
+    }
+
+    @Test
     void aRetestThatProvesNothingIsUndecided() throws InterruptedException {
         assertThat(retest().run(Regression.of(plan(), bug("renamed"))).sentence())
                 .contains("could not tell", "no longer exists");

@@ -186,6 +186,17 @@ public record RunPlan(
         }
     }
 
+    /// The same plan with a final read of every key that it uses, after those that shrinking has left.
+    public RunPlan withAllFinalReads(RunSpec spec) {
+        List<Operation> missing = new ArrayList<>(finalReads(spec, demands, arrivals));
+        finalReads.forEach(missing::remove);
+        return new RunPlan(
+                arrivals,
+                strikes,
+                demands,
+                Stream.concat(finalReads.stream(), missing.stream()).toList());
+    }
+
     /// Whether a strike needs this control.
     public boolean needs(Control control) {
         return strikes.stream().anyMatch(strike -> strike.fault().needs().contains(control));

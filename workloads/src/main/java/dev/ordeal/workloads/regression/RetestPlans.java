@@ -17,8 +17,12 @@ final class RetestPlans implements PlanSource {
 
     RetestPlans(Regression regression, long seed) {
         Scenario plan = regression.plan();
-        // With the few demands of a shrunk plan, a healthy cluster may show no progress.
-        this.stored = plan.with(plan.plan().withMoreDemands(plan.spec().workload()));
+        // A shrunk plan has too few demands and final reads to show that a correct system is valid.
+        this.stored =
+                plan.with(
+                        plan.plan()
+                                .withMoreDemands(plan.spec().workload())
+                                .withAllFinalReads(plan.spec()));
         this.recordedRoles = regression.roles();
         this.seed = seed;
     }
