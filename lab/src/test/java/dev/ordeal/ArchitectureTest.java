@@ -185,7 +185,6 @@ final class ArchitectureTest {
                                         "java.lang.annotation",
                                         "java.lang.invoke",
                                         "java.lang.runtime",
-                                        "java.math",
                                         "java.net",
                                         "java.nio..",
                                         "java.time",

@@ -133,6 +133,38 @@ services:
     }
 
     @Test
+    void processesAndTheNetworkAreThoseOfAContainer() throws Exception {
+        assertThat(
+                        run(
+                                NO_FAULTS,
+"""
+services:
+  store:
+    image: box
+    init: true
+    networks: {default: {ipv4_address: 10.0.0.2}}
+    healthcheck: {test: "ps | grep '[h]ttpd'", interval: 1s}
+  tools: {image: box, command: sh, stdin_open: true, stop_grace_period: 1s}
+  web:
+    image: box
+    hostname: front
+    depends_on: {store: {condition: service_healthy}}
+    stop_signal: SIGUSR1
+    command: [sh, -c, 'trap "echo bye; exit 0" USR1; echo $$$$ on $$(hostname); nslookup pay.invalid; sleep 100 & wait']
+    post_start: [{command: [sh, -c, 'serve $$(wget -qO- 10.0.0.2) &']}]
+networks:
+  default: {ipam: {config: [{subnet: 10.0.0.0/24}]}}
+"""))
+                .contains("did not resolve: pay.invalid (web)")
+                .doesNotContain("does not honour")
+                .endsWith("exit code 0");
+
+        assertThat(recorded("nodes/web/node.log"))
+                .contains("1 on front", "bye", "stopped with exit code 0");
+        assertThat(recorded("nodes/tools/node.log")).contains("killed after stop_grace_period");
+    }
+
+    @Test
     void anErrorExitWithoutAFaultIsAFinding() throws Exception {
         assertThat(
                         run(
