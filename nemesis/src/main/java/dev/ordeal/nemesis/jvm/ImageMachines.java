@@ -128,6 +128,11 @@ final class ImageMachines implements ContainerHost {
                     ClusterException.attempt("run " + name, () -> shell.run(command, JOB_LIMIT));
             Program.append(spec.directory().resolve(name + ".log"), exit.output() + exit.errors());
             if (exit.code() == 0) {
+                if (restarts > 0) {
+                    note(
+                            "the job %s succeeded in attempt %s, restarted by its policy"
+                                    .formatted(name, restarts + 1));
+                }
                 return;
             }
             if (!policy.restartsAfter(exit.code(), restarts)

@@ -94,6 +94,7 @@ services:
   worker: {image: box, command: sh -ec 'while true; do wget -qO- store; sleep 0.2; done', restart: unless-stopped}
   seed: {image: box, command: echo seeded}
 """))
+                .contains("the job migrate succeeded in attempt")
                 .endsWith("exit code 0");
 
         assertThat(recorded("verdict.json"))
