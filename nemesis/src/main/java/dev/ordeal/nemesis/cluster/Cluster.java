@@ -27,6 +27,11 @@ public interface Cluster extends AutoCloseable {
     /// All nodes, whether or not they run, in the order of their names.
     List<NodeId> nodes();
 
+    /// The nodes from which faults choose: all but the one-shot services that have completed.
+    default List<NodeId> targets() {
+        return nodes();
+    }
+
     /// Those of the nodes to which clients connect.
     default List<NodeId> clientNodes() {
         return nodes();

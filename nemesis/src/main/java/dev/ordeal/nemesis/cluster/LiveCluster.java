@@ -123,6 +123,13 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public List<NodeId> targets() {
+        return nodes.stream()
+                .filter(node -> !containers.is(node, RestartState.Status.COMPLETED))
+                .toList();
+    }
+
+    @Override
     public boolean serves(NodeId node, String operation) {
         return spec.system().serves(node, operation);
     }

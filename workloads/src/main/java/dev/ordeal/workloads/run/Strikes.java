@@ -290,7 +290,7 @@ final class Strikes {
         Optional<Course> course =
                 load.isOver() || strike.fault().aimsAtTheLeader()
                         ? Optional.empty()
-                        : strike.aimedAt(node, cluster.nodes());
+                        : strike.aimedAt(node, cluster.targets());
         return course.isPresent() ? inject(strike, course.get()) : make(strike, Optional.empty());
     }
 
@@ -330,7 +330,7 @@ final class Strikes {
                         : leader(strike, scheduler.nanos() + LEADER_BOUND);
         return target.thenCompose(leader -> {
             RandomGenerator random = new SplittableRandom(strike.choice());
-            Optional<Course> course = strike.fault().aim(cluster.nodes(), leader, random);
+            Optional<Course> course = strike.fault().aim(cluster.targets(), leader, random);
             boolean lacksLeader = leader.isEmpty() && strike.fault().aimsAtTheLeader();
             String why =
                     lacksLeader ? "there is no leader" : "the cluster has too few nodes for it";

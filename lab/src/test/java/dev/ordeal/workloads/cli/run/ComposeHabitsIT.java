@@ -102,6 +102,7 @@ services:
                 .contains("seed completed")
                 .doesNotContain("store was restarted");
         assertThat(recorded("nodes/seed/node.log")).containsOnlyOnce("seeded");
+        assertThat(recorded("history.jsonl")).doesNotContain("had completed before");
         assertThat(ordeal("replay results/latest")).contains("the replay is the same");
     }
 
