@@ -394,7 +394,7 @@ static void add_ipv6(long socket, int index, const struct address *address) {
   ask(socket, &silent); // Changes nothing, but waits for the lock under which the address gets its route.
 }
 
-// A pair of which both ends are here. Where the kernel has no such pairs, the machine has only its loopback interface.
+// A pair of which both ends are here. Without addresses, or where the kernel has no such pairs, the machine has only its loopback interface.
 static void network(const struct address *addresses) {
   // The loopback interface has `::1`, as on most machines, and the others get no addresses of IPv6 by themselves.
   sysctl("/proc/sys/net/ipv6/conf/default/disable_ipv6", "1");
@@ -421,7 +421,7 @@ static void network(const struct address *addresses) {
   peer->rta_len = (unsigned short)(end - (char *)peer);
   data->rta_len = (unsigned short)(end - (char *)data);
   info->rta_len = (unsigned short)(end - (char *)info);
-  if (ask(socket, &pair)) {
+  if (addresses->size && ask(socket, &pair)) {
     raise_interface(socket, 3, 0, 0);
     for (const struct address *each = addresses; each->size; each++)
       if (each->size == 4) raise_interface(socket, 2, each->ipv4, each->bytes[4]);
