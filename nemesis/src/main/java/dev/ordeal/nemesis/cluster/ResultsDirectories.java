@@ -8,7 +8,8 @@ public final class ResultsDirectories {
     private ResultsDirectories() {}
 
     public static boolean isOne(Path path) {
-        return Files.isDirectory(path.resolve("runs"))
+        return (Files.isDirectory(path.resolve("runs"))
+                        || Files.isDirectory(path.resolve("searches")))
                 && (path.endsWith("results") || Files.isSymbolicLink(path.resolve("latest")));
     }
 }

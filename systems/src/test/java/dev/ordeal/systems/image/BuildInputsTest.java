@@ -29,6 +29,7 @@ final class BuildInputsTest {
         Optional<String> first = digest(BASE);
 
         Files.writeString(context.resolve("run.log"), "ignored");
+        Files.createDirectories(context.resolve("results/searches"));
         assertThat(digest(BASE, "redis:7 2222")).isPresent().isEqualTo(first);
         assertThat(digest(BASE.replace("1111", "3333"))).isNotEqualTo(first);
         Files.writeString(source, "b");
