@@ -392,10 +392,12 @@ final class Shrinker {
     }
 
     private void readsAndDemands() {
-        leaveOut(best.plan().finalReads(), Scenario::withFinalReads);
         if (!isSimulated) {
-            return; // With few demands, a healthy cluster may show no progress.
+            // With few demands, a healthy cluster may show no progress. Without its final reads, a
+            // user's check may report a loss.
+            return;
         }
+        leaveOut(best.plan().finalReads(), Scenario::withFinalReads);
         List<Operation> demands = best.plan().demands();
         take(
                 IntStream.iterate(2, some -> some < demands.size(), some -> 2 * some)

@@ -91,7 +91,7 @@ final class NightTriage {
     void replay(Turn turn, Sightings remembered, Scenario plan) throws InterruptedException {
         Try done = Try.of(plan, Executor.of(plan));
         turn.count(
-                done.result() == ExitCode.UNDECIDED && done.doubt().isEmpty()
+                done.result() == ExitCode.UNDECIDED && done.outcome().cut() == null
                         ? ExitCode.VALID
                         : done.result());
         Judgement judgement = done.outcome().judgement();
