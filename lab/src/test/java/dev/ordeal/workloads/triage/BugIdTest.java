@@ -66,7 +66,8 @@ final class BugIdTest {
     @Test
     void theAnomalyAndTheClassOfFaultTellBugsApart() {
         assertThat(bug("stale read", "pause one"))
-                .isEqualTo(bug("stale read", "partition leader", "hold message"));
+                .isEqualTo(bug("stale read", "partition leader", "hold message"))
+                .isEqualTo(bug("wrong refusal", "pause one"));
         assertThat(
                         List.of(
                                 bug("stale read"),

@@ -92,9 +92,15 @@ public record BugId(String system, String check, String symptom, FaultClass need
         return finding.rules().stream().map(Rule::name).toList();
     }
 
-    /// The digits in the name of an anomaly stay: G1a is not G2.
+    /// A refused compare-and-set only reads, so a wrong refusal is the same anomaly as a stale read. The digits in the name of an anomaly
+    /// stay: G1a is not G2.
     static String symptom(String check, String name) {
-        return check.equals(NODES) ? withoutNumbers(name) : name;
+        if (check.equals(NODES)) {
+            return withoutNumbers(name);
+        }
+        return check.equals("linearizable register") && name.equals("wrong refusal")
+                ? "stale read"
+                : name;
     }
 
     /// Replaces numbers, addresses and node names, which differ between two runs with the same cause.
