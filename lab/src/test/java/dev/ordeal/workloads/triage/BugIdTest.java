@@ -99,6 +99,19 @@ final class BugIdTest {
     }
 
     @Test
+    void besideAKnownBugOnlyIndependentOnesCount() {
+        Judgement judgement =
+                new Judgement(
+                        List.of(
+                                violated("nodes", "panic"),
+                                violated(REGISTER, "lost write", "stale read")));
+        BugId crash = BugId.first(plan(), judgement).orElseThrow();
+
+        assertThat(bug("stale read").othersIn(plan(), judgement)).containsExactly(crash);
+        assertThat(crash.othersIn(plan(), judgement)).containsExactly(bug("lost write"));
+    }
+
+    @Test
     void oneCrashHidesNeitherAnotherNorAnAnomaly() {
         Judgement judgement =
                 new Judgement(

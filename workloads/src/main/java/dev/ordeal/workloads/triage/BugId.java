@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public record BugId(String system, String check, String symptom, FaultClass needs)
         implements Serializable {
     /// The check of crashes, assertions and log invariants.
-    static final String NODES = "nodes";
+    public static final String NODES = "nodes";
 
     /// The checks that see inside the nodes, the one that notices a mistake earliest first.
     private static final List<String> INTERNAL_CHECKS = List.of("invariants", "election", "commit");
@@ -51,8 +51,7 @@ public record BugId(String system, String check, String symptom, FaultClass need
         if (violated.isEmpty() || internal.isPresent()) {
             return internal.stream().toList();
         }
-        Set<String> independent = new HashSet<>(Set.of(NODES, "test commands"));
-        plan.spec().checkPrograms().forEach(program -> independent.add(program.name()));
+        Set<String> independent = independentChecks(plan);
         List<BugId> bugs = new ArrayList<>();
         boolean hasAnomaly = false;
         for (Finding finding : violated) {
@@ -64,6 +63,24 @@ public record BugId(String system, String check, String symptom, FaultClass need
             }
         }
         return bugs;
+    }
+
+    /// The bugs of a run that are neither this one nor likely to be its consequences.
+    public List<BugId> othersIn(Scenario plan, Judgement judgement) {
+        Set<String> independent = independentChecks(plan);
+        return allIn(plan, judgement).stream()
+                .filter(other ->
+                        independent.contains(other.check)
+                                || (independent.contains(check)
+                                        && !other.check.startsWith("progress")))
+                .filter(other -> !other.check.equals(check) || !other.symptom.equals(symptom))
+                .toList();
+    }
+
+    private static Set<String> independentChecks(Scenario plan) {
+        Set<String> checks = new HashSet<>(Set.of(NODES, "test commands"));
+        plan.spec().checkPrograms().forEach(program -> checks.add(program.name()));
+        return checks;
     }
 
     private static Stream<BugId> in(Scenario plan, Finding finding) {

@@ -6,6 +6,7 @@ import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
@@ -54,8 +55,19 @@ final class NightTriage {
     /// @param story of its record; empty if it has none
     void report(Turn turn, Scenario plan, Judgement judgement, List<String> story, String command)
             throws InterruptedException {
+        report(turn, plan, judgement, BugId.allIn(plan, judgement), story, command);
+    }
+
+    private void report(
+            Turn turn,
+            Scenario plan,
+            Judgement judgement,
+            List<BugId> suspects,
+            List<String> story,
+            String command)
+            throws InterruptedException {
         List<Long> seeds = List.of(plan.spec().seed());
-        for (BugId suspect : BugId.allIn(plan, judgement)) {
+        for (BugId suspect : suspects) {
             Violation violation = new Violation(suspect, plan, judgement);
             if (!seenBugs.needsTriage(suspect)) {
                 violations.add(
@@ -87,26 +99,26 @@ final class NightTriage {
         }
     }
 
-    /// Runs the plan of a bug of an earlier night. So small a plan proves little, so only a violation matters.
+    /// Runs the plan of a bug of an earlier night. So small a plan often tests too little, which does not count against the night.
     void replay(Turn turn, Sightings remembered, Scenario plan) throws InterruptedException {
         Try done = Try.of(plan, Executor.of(plan));
-        turn.count(
-                done.result() == ExitCode.UNDECIDED && done.outcome().cut() == null
-                        ? ExitCode.VALID
-                        : done.result());
         Judgement judgement = done.outcome().judgement();
+        String command = remembered.smallest().command();
+        Outcome.Cut cut = done.outcome().cut();
+        if (cut != null) {
+            turn.doubt(command + ": " + cut.reason());
+        }
+        boolean isComplete = cut == null && !turn.doubtIfUnchecked(plan, judgement, command);
+        turn.count(
+                done.result() == ExitCode.UNDECIDED && isComplete ? ExitCode.VALID : done.result());
         Signature signature = remembered.signature();
         BugId bug = BugId.of(signature);
         if (!bug.isIn(judgement)) {
-            report(turn, plan, judgement, List.of(), remembered.smallest().command());
+            report(turn, plan, judgement, List.of(), command);
             return;
         }
-        violations.add(
-                turn.campaign(),
-                signature,
-                remembered.sentence(),
-                remembered.smallest().command(),
-                List.of());
+        violations.add(turn.campaign(), signature, remembered.sentence(), command, List.of());
+        report(turn, plan, judgement, bug.othersIn(plan, judgement), List.of(), command);
         new Triage(results, new Cancellation())
                 .shrinking(
                         RUNS_FOR_KNOWN,

@@ -139,6 +139,7 @@ final class RecordedRuns {
         Judgement judgement = judged.run.judgement();
         failuresInARow.remove(combination(seed));
         turn.count(ExitCode.of(judgement.verdict()));
+        turn.doubtIfUnchecked(judged.plan, judgement, command(arguments(seed)));
         RunSummary.Measured measured = judged.summary.figures();
         if (measured != null) {
             // Also those that never take effect are counted.

@@ -1,15 +1,23 @@
 package dev.ordeal.workloads.cli.night;
 
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.triage.BugId;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The turn of one campaign in a night: its time, its seeds, and what its runs have counted.
@@ -22,6 +30,7 @@ final class Turn {
     private final long beganNanos = System.nanoTime();
     private final Map<ExitCode, Long> verdicts = new EnumMap<>(ExitCode.class);
     private final Map<String, Long> coverage = new LinkedHashMap<>();
+    private final Set<String> doubtedChecks = new HashSet<>();
 
     /// The seeds that failed in earlier nights, then fresh ones.
     record SeedOrder(List<Long> failed, long firstFresh) {
@@ -82,6 +91,26 @@ final class Turn {
     void doubt(String why) {
         count(Night.Campaign.DOUBTS, 1);
         warn("%s", why);
+    }
+
+    /// Doubts the night if a check of the user did not answer, or a log was not read. Unlike a run that tested too little, that may have
+    /// hidden a violation, so it is not among the undecided runs that a suite allows.
+    ///
+    /// @return whether it did
+    boolean doubtIfUnchecked(Scenario plan, Judgement judgement, String command) {
+        Optional<Finding> unchecked =
+                judgement.findings().stream()
+                        .filter(finding -> finding.verdict() instanceof Verdict.Undecided)
+                        .filter(finding ->
+                                finding.check().equals(BugId.NODES)
+                                        || plan.spec().checkPrograms().stream()
+                                                .anyMatch(check ->
+                                                        check.name().equals(finding.check())))
+                        .findFirst();
+        if (unchecked.isPresent() && doubtedChecks.add(unchecked.get().check())) {
+            doubt(command + ": " + unchecked.get().verdict().sentence());
+        }
+        return unchecked.isPresent();
     }
 
     /// A search with the runs and the time that are left.

@@ -10,12 +10,14 @@ import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.workloads.cli.Main;
 import dev.ordeal.workloads.cli.swarm.OtherBuild;
+import dev.ordeal.workloads.search.guided.ExploredStore;
 import dev.ordeal.workloads.swarm.SeedRange;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -220,5 +222,22 @@ final class NightlyIT {
                                 .start()
                                 .waitFor())
                 .isZero();
+    }
+
+    @Test
+    void aCheckThatCrashesInOneRunOfManyMakesTheNightUndecided() throws Exception {
+        Path system = ExploredStore.in(folder, "environment: {SAVE: rename}");
+        Files.writeString(
+                system,
+                "\nchecks: {once: [sh, -c, 'grep -m1 seed $(dirname $0)/plan.json | grep -q [02468], && exit 99; echo fine']}\n",
+                StandardOpenOption.APPEND);
+        Path suite =
+                suite(
+                        "run: register, system: %s, cluster: virtual, time: 2s, rate: 20, runs: 2"
+                                .formatted(system));
+        Files.writeString(suite, "undecided_percent: 60\n", StandardOpenOption.APPEND);
+
+        assertThat(ordeal(night(suite, folder.resolve("results")))).as("%s", out).isEqualTo(2);
+        assertThat(out.toString()).contains("2 runs, 0 violated, 1 undecided");
     }
 }
