@@ -1,10 +1,10 @@
 package dev.ordeal.workloads.session;
 
+import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.RunSpec;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,6 +41,8 @@ public record ProgramFingerprints(Map<String, String> parts, Map<String, String>
                         check.command().forEach(word -> files.add(check.folder().resolve(word))));
         TestedSystem system = spec.cluster().running(Systems.named(spec.system()).orElseThrow());
         if (system instanceof FromImages images) {
+            // Otherwise the cache would name the images of the last run.
+            images.prepareImages(note -> {});
             parts.putAll(RunInputs.imageVersions(spec, images));
             files.addAll(images.definitions());
         }
@@ -108,9 +110,6 @@ public record ProgramFingerprints(Map<String, String> parts, Map<String, String>
     }
 
     private static Optional<Path> onPath(String program) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .map(directory -> Path.of(directory, program))
-                .filter(Files::isExecutable)
-                .findFirst();
+        return Command.find(program, System.getenv().getOrDefault("PATH", ""));
     }
 }

@@ -140,6 +140,17 @@ final class ComposeIT {
     }
 
     @Test
+    void aSearchIsNotResumedWithAnotherImage() throws Exception {
+        Path directory = copyOfShop("resumed");
+        String explore = "explore operations --system ordeal.yaml --seed 1 --tries 1";
+        assertThat(ordeal(directory, Map.of(), explore)).contains("--resume");
+        replace(directory.resolve("start-redis.sh"), "chown", "sleep 0.3; chown");
+
+        assertThat(ordeal(directory, Map.of(), explore + " --resume"))
+                .contains("the image of redis has changed");
+    }
+
+    @Test
     void theFixedShopIsValidAfterAJobAndPowerFailures() throws Exception {
         Path directory = copyOfShop("fixed");
         replace(
