@@ -107,6 +107,11 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// Brings `node.log` up to date, if the node does not write it itself. Unless `all` lines are needed, it may be seconds old.
     default void fetchLog(NodeId node, boolean all) {}
 
+    /// The logs of the further processes that were started with a node.
+    default List<Path> companionLogs(NodeId node) {
+        return List.of();
+    }
+
     /// What a node has printed that is not in `node.log` yet, because its line break is missing.
     default List<String> unfinishedLines(NodeId node) {
         return List.of();

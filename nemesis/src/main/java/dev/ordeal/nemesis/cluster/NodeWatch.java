@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
@@ -155,6 +156,7 @@ final class NodeWatch implements AutoCloseable {
         private final GrowingFile log;
         private final FailureReports reports;
         private final AssertionFiles asserted;
+        private final Map<Path, GrowingFile> companionLogs = new TreeMap<>();
         private final List<String> life = new ArrayList<>();
         private final List<String> remarks = new ArrayList<>();
 
@@ -264,6 +266,7 @@ final class NodeWatch implements AutoCloseable {
         synchronized void lookAtRest() {
             look(true);
             noteFailure(log.unfinishedLine());
+            companionLogs.values().forEach(file -> noteFailure(file.unfinishedLine()));
             host.unfinishedLines(node).forEach(this::noteFailure);
             asserted.readAll();
         }
@@ -279,6 +282,7 @@ final class NodeWatch implements AutoCloseable {
             }
             host.fetchLog(node, dead || back || wholeLog);
             read(dead);
+            host.companionLogs(node).forEach(this::readCompanionLog);
             asserted.readNew();
             if (back && !ended) {
                 tell(CAME_BACK, pending);
@@ -336,6 +340,21 @@ final class NodeWatch implements AutoCloseable {
                 report();
                 reports.flooded(log);
                 trimLog();
+            }
+        }
+
+        private void readCompanionLog(Path path) {
+            long now = System.nanoTime();
+            GrowingFile file =
+                    companionLogs.computeIfAbsent(path, first -> new GrowingFile(path, now));
+            try {
+                file.read(now, this::noteFailure, this::reportRewrite);
+                if (file.isFlooded()) {
+                    reports.flooded(file);
+                    file.trim();
+                }
+            } catch (IOException e) {
+                reports.unreadable(file, e);
             }
         }
 

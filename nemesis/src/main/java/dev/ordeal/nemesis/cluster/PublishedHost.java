@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,8 @@ public abstract class PublishedHost<T> implements NodeHost {
 
     /// The nodes that were ever started.
     protected final Map<NodeId, T> started = new ConcurrentSkipListMap<>();
+
+    private final Map<NodeId, List<Launch.Companion>> companions = new ConcurrentHashMap<>();
 
     protected PublishedHost(ClusterSpec spec) {
         this.spec = spec;
@@ -92,7 +95,15 @@ public abstract class PublishedHost<T> implements NodeHost {
         Placement inside = inside(node);
         Launch launch = Assertions.asking(spec.system().launch(inside), inside);
         writeFiles(node, launch);
+        companions.put(node, launch.companions());
         return launch;
+    }
+
+    @Override
+    public final List<Path> companionLogs(NodeId node) {
+        return companions.getOrDefault(node, List.of()).stream()
+                .map(companion -> directory(node).resolve(companion.name() + ".log"))
+                .toList();
     }
 
     private void writeFiles(NodeId node, Launch launch) {

@@ -114,6 +114,24 @@ class NodeFailureTest {
                 .containsExactly("n2 wrote to its log: 12:00 FATAL no quorum");
     }
 
+    @Test
+    void aFailureInTheLogOfACompanionIsReported() {
+        Launch launch =
+                Launch.of("sh", "-c", OBEYING)
+                        .companion(
+                                "sentinel",
+                                List.of("sh", "-c", "echo 'panic: two masters'; exec sleep 1000"));
+        try (LiveCluster cluster =
+                ProcessCluster.create(new ClusterSpec(1, folder, new Scripts(launch)), loop)) {
+            cluster.onNodeFailure(failures::add);
+            loop.runUntil(cluster.start());
+            await(cluster, () -> !failures.isEmpty());
+        }
+
+        assertThat(failures.getFirst().sentence())
+                .isEqualTo("n1 wrote to its log: panic: two masters");
+    }
+
     /// `timeout` signals its whole group, and a program is in it until its shell has made a session.
     @ParameterizedTest
     @CsvSource({"true, ''", "false, a signal ended it before its program began"})
@@ -379,7 +397,11 @@ class NodeFailureTest {
         }
     }
 
-    private record Scripts(String script) implements TestedSystem {
+    private record Scripts(Launch launch) implements TestedSystem {
+        Scripts(String script) {
+            this(Launch.of("sh", "-c", script));
+        }
+
         @Override
         public String name() {
             return "scripts";
@@ -392,7 +414,7 @@ class NodeFailureTest {
 
         @Override
         public Launch launch(Placement placement) {
-            return Launch.of("sh", "-c", script);
+            return launch;
         }
 
         @Override
