@@ -6,6 +6,7 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,6 +47,7 @@ final class TestClasses extends URLClassLoader implements WatchedClasses {
     private static final Map<String, String> PLACES = new ConcurrentHashMap<>();
 
     private final boolean watched;
+    private final Set<String> unwatched = ConcurrentHashMap.newKeySet();
 
     /// The class path of this JVM, once more.
     ///
@@ -77,6 +79,16 @@ final class TestClasses extends URLClassLoader implements WatchedClasses {
                 && !type.startsWith("dev.ordeal.virtual.")
                 && !isShared(type)
                 && PLACES.getOrDefault(type, "").startsWith("file:");
+    }
+
+    @Override
+    public void cannotWatch(String name) {
+        unwatched.add(name.replace('/', '.'));
+    }
+
+    /// The classes of the user in which a race would go unnoticed.
+    List<String> unwatched() {
+        return unwatched.stream().sorted().toList();
     }
 
     @Override

@@ -181,6 +181,11 @@ final class VirtualTest {
             } catch (Uncontrolled e) {
                 failure = e;
             }
+            for (String name : classes.unwatched()) {
+                printed.add(
+                        "ordeal: data races are not detected in %s, which is older than Java 7 or has too large a method"
+                                .formatted(name));
+            }
         }
         if (!ordeal.recorder().isEmpty()) {
             ordeal.recorder().writeTo(ordeal.folder().resolve("history.jsonl"));

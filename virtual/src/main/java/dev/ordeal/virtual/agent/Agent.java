@@ -157,7 +157,11 @@ public final class Agent implements ClassFileTransformer {
             byte[] watched =
                     WATCHED.computeIfAbsent(
                             RewrittenClasses.key(bytes, 0), key -> watched(classes, name, bytes));
-            return watched.length == 0 ? rewritten(loader, name, bytes) : watched;
+            if (watched.length > 0) {
+                return watched;
+            }
+            classes.cannotWatch(name);
+            return rewritten(loader, name, bytes);
         }
         if (!(loader instanceof NodeLoader node)) {
             return rewritten(loader, name, bytes);

@@ -6,4 +6,7 @@ public interface WatchedClasses {
     ///
     /// @param name with slashes: `com/example/Counter`
     boolean isWatched(String name);
+
+    /// Takes a class of the user in which races cannot be looked for, because it is older than Java 7 or has too large a method.
+    void cannotWatch(String name);
 }
