@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Random work of an honest and of a broken store, recorded plainly and in each known way.
-@Tag("landing")
+@Tag("nightly")
 final class RecordingsTest {
     private static final int SEEDS = 6;
     private static final int OPERATIONS = 40;

@@ -22,6 +22,9 @@ import org.junit.jupiter.api.Test;
 
 @Tag("landing")
 final class TransactionCheckerTest {
+    /// A build tries a fifth of the random histories, and `-Dordeal.nightly=true` all.
+    private static final int THINNING = Boolean.getBoolean("ordeal.nightly") ? 1 : 5;
+
     private static List<String> kinds(TransactionReport report) {
         return report.anomalies().stream().map(a -> a.kind().title()).distinct().toList();
     }
@@ -29,7 +32,7 @@ final class TransactionCheckerTest {
     @Test
     void neverAccusesWhatAStrictlySerializableDatabaseDid() {
         int committed = 0;
-        for (int seed = 0; seed < 100_000; seed++) {
+        for (int seed = 0; seed < 100_000 / THINNING; seed++) {
             var random = new SplittableRandom(seed);
             int size = seed % 1000 == 0 ? 400 : 2 + random.nextInt(12);
             int loss = random.nextInt(3) * 15;
@@ -52,7 +55,7 @@ final class TransactionCheckerTest {
             assertThat(report.undecided()).isEmpty();
             committed += report.transactions();
         }
-        assertThat(committed).isGreaterThan(500_000);
+        assertThat(committed).isGreaterThan(500_000 / THINNING);
     }
 
     /// The times are independent of the order of effects, so the histories are serializable but mostly not strictly.
@@ -98,7 +101,7 @@ final class TransactionCheckerTest {
     void agreesWithAllSerialOrdersOnListsThatAreReadAtTheEnd() {
         int[] serializable = new int[2];
         int[] strict = new int[2];
-        for (int seed = 0; seed < 100_000; seed++) {
+        for (int seed = 0; seed < 100_000 / THINNING; seed++) {
             List<Txn> history = guesses(new Random(seed), true);
             TransactionReport report = SerialOrders.listAppend(SerialOrders.columns(history));
             boolean isSerializable = SerialOrders.exists(history, false);
@@ -112,9 +115,9 @@ final class TransactionCheckerTest {
             serializable[isSerializable ? 1 : 0]++;
             strict[isStrict ? 1 : 0]++;
         }
-        assertThat(serializable[0]).isGreaterThan(5_000);
-        assertThat(serializable[1]).isGreaterThan(5_000);
-        assertThat(strict[1]).isGreaterThan(2_000);
+        assertThat(serializable[0]).isGreaterThan(5_000 / THINNING);
+        assertThat(serializable[1]).isGreaterThan(5_000 / THINNING);
+        assertThat(strict[1]).isGreaterThan(2_000 / THINNING);
     }
 
     /// If every transaction reads a register before it writes it, and all commit, each version has a known predecessor. So the
@@ -123,7 +126,7 @@ final class TransactionCheckerTest {
     void agreesWithAllSerialOrdersOnRegistersThatAreReadBeforeTheyAreWritten() {
         int[] serializable = new int[2];
         int[] strict = new int[2];
-        for (int seed = 0; seed < 100_000; seed++) {
+        for (int seed = 0; seed < 100_000 / THINNING; seed++) {
             List<Txn> history = updates(new Random(seed));
             TransactionReport report =
                     SerialOrders.readWriteRegister(SerialOrders.columns(history), Keys.INDEPENDENT);
@@ -138,9 +141,9 @@ final class TransactionCheckerTest {
             serializable[isSerializable ? 1 : 0]++;
             strict[isStrict ? 1 : 0]++;
         }
-        assertThat(serializable[0]).isGreaterThan(5_000);
-        assertThat(serializable[1]).isGreaterThan(5_000);
-        assertThat(strict[1]).isGreaterThan(2_000);
+        assertThat(serializable[0]).isGreaterThan(5_000 / THINNING);
+        assertThat(serializable[1]).isGreaterThan(5_000 / THINNING);
+        assertThat(strict[1]).isGreaterThan(2_000 / THINNING);
     }
 
     /// The checker cannot find more. The order of two versions that no transaction read and wrote is unknown (deciding it is
@@ -149,7 +152,7 @@ final class TransactionCheckerTest {
     @Test
     void accusesRegistersAndUnfinishedListsOnlyWhereNoSerialOrderExists() {
         int accused = 0;
-        for (int seed = 0; seed < 200_000; seed++) {
+        for (int seed = 0; seed < 200_000 / THINNING; seed++) {
             var random = new Random(seed);
             boolean lists = seed % 2 == 0;
             List<Txn> history = lists ? guesses(random, false) : guessedRegisters(random);
@@ -170,7 +173,7 @@ final class TransactionCheckerTest {
                         .isFalse();
             }
         }
-        assertThat(accused).isGreaterThan(10_000);
+        assertThat(accused).isGreaterThan(10_000 / THINNING);
     }
 
     /// A few transactions with random reads: mostly prefixes of one final order, sometimes anything.
