@@ -3,8 +3,10 @@ package dev.ordeal.virtual.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("nightly")
 final class GrpcTest {
     @Test
     void callsPassCutLinksOnlyWhenTheyHeal() throws Exception {
