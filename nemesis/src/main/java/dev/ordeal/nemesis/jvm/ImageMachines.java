@@ -90,7 +90,7 @@ final class ImageMachines implements ContainerHost {
 
     void closeFiles() {
         if (files != null) {
-            Machine.outside(files::close).write(spec.directory());
+            Machine.outside(files::close).addTo(host.notes);
             files = null;
         }
     }
@@ -188,6 +188,6 @@ final class ImageMachines implements ContainerHost {
 
     @Override
     public void note(String sentence) {
-        FileNotes.add(spec.directory(), sentence);
+        host.notes.add(sentence);
     }
 }

@@ -30,11 +30,17 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 /// Runs programs of any kind as nodes, each on a simulated machine with an address, a disk and a clock of its own.
 final class LinuxHost extends VirtualHost {
+    private static final int MAX_UNKNOWN_NAMES = 1_000;
+
+    final ContainerNotes notes = new ContainerNotes(spec.directory());
     private final ImageMachines images = new ImageMachines(spec, this);
 
     private final Supervisor supervisor = new LinuxSupervisor();
     private final Map<NodeId, ContainerNetwork> networks = new ConcurrentSkipListMap<>();
-    private final OutsideNames outsideNames = new OutsideNames();
+
+    /// The host names that containers looked up and no service has. On Docker they might resolve.
+    private final Set<String> unknownNames = new TreeSet<>();
+
     private final SequencedSet<NodeId> startOrder = new LinkedHashSet<>();
 
     LinuxHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
@@ -118,7 +124,9 @@ final class LinuxHost extends VirtualHost {
                 machine,
                 name -> {
                     Program running = started.get(machine);
-                    if (outsideNames.add(machine.name(), name) && running != null) {
+                    if (unknownNames.size() < MAX_UNKNOWN_NAMES
+                            && unknownNames.add(name + " (" + machine + ")")
+                            && running != null) {
                         running.prints(
                                 "ordeal: "
                                         + name
@@ -185,7 +193,9 @@ final class LinuxHost extends VirtualHost {
             stopContainers(system);
         }
         super.close();
-        outsideNames.write(spec.directory());
+        notes.addAbout(
+                unknownNames,
+                "virtual time has no outside network, so these names did not resolve: %s");
         if (!started.isEmpty()) {
             writeUsedFiles();
         }

@@ -5,9 +5,8 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.jvm.ChangedFiles;
-import dev.ordeal.nemesis.jvm.FileNotes;
+import dev.ordeal.nemesis.jvm.ContainerNotes;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
-import dev.ordeal.nemesis.jvm.OutsideNames;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -155,9 +154,8 @@ final class VirtualRecording {
     private void writeNotes(List<String> more) {
         List<String> sentences = new ArrayList<>();
         DiskNotes.kind(session.plan()).ifPresent(sentences::add);
-        OutsideNames.sentence(directory.nodes()).ifPresent(sentences::add);
         ChangedFiles.sentence(directory.nodes()).ifPresent(sentences::add);
-        sentences.addAll(FileNotes.sentences(directory.nodes()));
+        sentences.addAll(new ContainerNotes(directory.nodes()).sentences());
         sentences.addAll(more);
         session.writeFacts(0, sentences);
     }
