@@ -109,6 +109,17 @@ public interface Cluster extends AutoCloseable {
     /// Ends disturbances without an injection. Raft promises progress only if messages arrive well within an election time-out (§5.6).
     default void calm() {}
 
+    /// Is told that the nodes have started and answered, and that the load begins.
+    default void beginLoad() {}
+
+    /// In virtual time, stops polling the nodes while nothing happens, so that long waits are cheap. This changes the schedule from now
+    /// on, so plans that were stored without it must run without it.
+    default void sleepWhenIdle() {}
+
+    default boolean sleepsWhenIdle() {
+        return false;
+    }
+
     /// The nodes that never start again because their disks were damaged, as they must. At most a minority of a correct system.
     default Set<NodeId> lost() {
         return Set.of();

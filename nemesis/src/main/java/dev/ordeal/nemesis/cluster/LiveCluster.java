@@ -83,6 +83,9 @@ public final class LiveCluster implements Cluster {
     private volatile @Nullable ContainerStart containerStart;
     private boolean isExact;
 
+    /// The speeds that apply when the load begins; null: they do not change then.
+    private @Nullable Timing ofLoad;
+
     public LiveCluster(ClusterSpec spec, Scheduler scheduler, NodeHost host) {
         this.spec = spec;
         this.scheduler = scheduler;
@@ -458,8 +461,39 @@ public final class LiveCluster implements Cluster {
                 .ifPresent(supervisor -> {
                     isExact = true;
                     lives.pauseStarts();
-                    supervisor.apply(timing, nodes());
+                    supervisor.apply(
+                            timing.startsFast() ? timing.withCalmSpeeds() : timing, nodes());
                 });
+        if (timing.startsFast()) {
+            ofLoad =
+                    new Timing(
+                            timing.latencyNanos(),
+                            timing.syncNanos(),
+                            timing.cutsReset(),
+                            List.of());
+        }
+        if (timing.sleepsWhenIdle()) {
+            sleepWhenIdle();
+        }
+    }
+
+    @Override
+    public void beginLoad() {
+        if (ofLoad != null) {
+            use(ofLoad);
+        }
+    }
+
+    @Override
+    public void sleepWhenIdle() {
+        if (host.supervisor().isPresent()) {
+            watch.sleepWhenIdle();
+        }
+    }
+
+    @Override
+    public boolean sleepsWhenIdle() {
+        return watch.sleepsWhenIdle();
     }
 
     @Override

@@ -134,6 +134,11 @@ public interface NodeHost extends Shells, AutoCloseable {
         return Duration.ofMillis(50);
     }
 
+    /// Waits for [#watchInterval], or longer if the host knows that no node has logged anything or ended.
+    default void awaitNews() throws InterruptedException {
+        Thread.sleep(watchInterval());
+    }
+
     /// The time between two checks whether a starting node is ready.
     default Duration readyInterval() {
         return watchInterval().dividedBy(5);

@@ -63,6 +63,7 @@ final class NodeWatch implements AutoCloseable {
     private final AssertionFiles ofClients;
     private volatile @Nullable Thread thread;
     private volatile boolean closed;
+    private volatile boolean sleepsWhenIdle;
 
     /// @param listener is called on any thread
     /// @param onFlood gets a sentence on any thread, again and again, once a program has written more than is read
@@ -92,11 +93,23 @@ final class NodeWatch implements AutoCloseable {
         thread = RunThreads.virtual("watch").start(this::watch);
     }
 
+    void sleepWhenIdle() {
+        sleepsWhenIdle = true;
+    }
+
+    boolean sleepsWhenIdle() {
+        return sleepsWhenIdle;
+    }
+
     private void watch() {
         Duration interval = host.watchInterval();
         while (!closed) {
             try {
-                Thread.sleep(interval);
+                if (sleepsWhenIdle) {
+                    host.awaitNews();
+                } else {
+                    Thread.sleep(interval);
+                }
                 lookAtAll(false);
             } catch (InterruptedException e) {
                 return;

@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,7 +12,17 @@ import java.util.stream.Stream;
 /// @param syncNanos the average time of an fsync
 /// @param cutsReset whether a link that heals resets the connections that wait for it, and does not deliver what they sent
 /// @param branches the times from which the run has other randomness
-public record Timing(long latencyNanos, long syncNanos, boolean cutsReset, List<Branch> branches) {
+/// @param startsFast whether links and disks have the speeds of [#CALM] until the load begins
+/// @param sleepsWhenIdle whether the cluster [stops polling][Cluster#sleepWhenIdle] from the start
+/// @param loadTimeoutNanos how long clients wait for an operation of the load, so that they can outwait a fault; 0: the usual timeout
+public record Timing(
+        long latencyNanos,
+        long syncNanos,
+        boolean cutsReset,
+        List<Branch> branches,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean startsFast,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean sleepsWhenIdle,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long loadTimeoutNanos) {
     public static final Timing CALM = new Timing(300_000, 1_000_000, false, List.of());
 
     private static final long MOST_NANOS = 10_000_000_000L;
@@ -20,6 +32,10 @@ public record Timing(long latencyNanos, long syncNanos, boolean cutsReset, List<
 
     public Timing {
         branches = List.copyOf(branches);
+        if (loadTimeoutNanos < 0 || loadTimeoutNanos > Duration.ofDays(1).toNanos()) {
+            throw new IllegalArgumentException(
+                    "loadTimeoutNanos must be from 0 to a day, not " + loadTimeoutNanos);
+        }
         if (Math.min(latencyNanos, syncNanos) < 1
                 || Math.max(latencyNanos, syncNanos) > MOST_NANOS) {
             throw new IllegalArgumentException(
@@ -28,11 +44,34 @@ public record Timing(long latencyNanos, long syncNanos, boolean cutsReset, List<
         }
     }
 
+    public Timing(long latencyNanos, long syncNanos, boolean cutsReset, List<Branch> branches) {
+        this(latencyNanos, syncNanos, cutsReset, branches, false, false, 0);
+    }
+
+    /// The same speeds, with a fast start and cheap idle time.
+    public Timing forApplication(long timeoutNanos) {
+        return new Timing(latencyNanos, syncNanos, cutsReset, branches, true, true, timeoutNanos);
+    }
+
+    public Timing withCalmSpeeds() {
+        return new Timing(
+                CALM.latencyNanos,
+                CALM.syncNanos,
+                cutsReset,
+                branches,
+                startsFast,
+                sleepsWhenIdle,
+                loadTimeoutNanos);
+    }
+
     public Timing branched(long atNanos, long seed) {
         return new Timing(
                 latencyNanos,
                 syncNanos,
                 cutsReset,
-                Stream.concat(branches.stream(), Stream.of(new Branch(atNanos, seed))).toList());
+                Stream.concat(branches.stream(), Stream.of(new Branch(atNanos, seed))).toList(),
+                startsFast,
+                sleepsWhenIdle,
+                loadTimeoutNanos);
     }
 }

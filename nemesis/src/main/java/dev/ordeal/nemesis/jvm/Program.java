@@ -52,6 +52,10 @@ abstract class Program {
         }
     }
 
+    final boolean hasUnwrittenLines() {
+        return !printed.isEmpty();
+    }
+
     List<String> unfinishedLines() {
         return List.of();
     }

@@ -22,6 +22,7 @@ import dev.ordeal.virtual.world.Node;
 import dev.ordeal.virtual.world.Traffic;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
@@ -42,11 +44,17 @@ abstract class VirtualHost extends PublishedHost<Program> {
     /// In the folder of all nodes. The report draws its diagram from it.
     private static final String MESSAGES = "messages.jsonl";
 
+    /// Files with assertions are read at least this often.
+    private static final Duration MAX_WITHOUT_LOOK = Duration.ofSeconds(2);
+
     private final LinuxCluster.Addresses addresses;
     private Set<Link> cut = Set.of();
     private Map<Link, Long> late = Map.of();
     private Map<NodeId, Double> reset = Map.of();
     private boolean closed;
+
+    /// The programs whose end has not yet woken [#awaitNews].
+    private final List<Program> living = new ArrayList<>();
 
     VirtualHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
         super(spec);
@@ -95,6 +103,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
         simulation().world.net.traffic.record();
         Launch launch = launch(node);
         started.put(node, start(node, launch, directory(node).resolve("node.log")));
+        living.add(program(node));
         // A loss of power takes data, and not what the judge is to read.
         Assertions.FILES.forEach(file -> spares(node, file));
         if (spec.system() instanceof NodeEvidence) {
@@ -227,6 +236,18 @@ abstract class VirtualHost extends PublishedHost<Program> {
     @Override
     public String exit(NodeId node) {
         return program(node).exit();
+    }
+
+    @Override
+    public void awaitNews() throws InterruptedException {
+        CountDownLatch news = new CountDownLatch(1);
+        IdlePolling.when(this::takeNews, watchInterval(), MAX_WITHOUT_LOOK, news::countDown);
+        news.await();
+    }
+
+    private boolean takeNews() {
+        return living.removeIf(Program::isOver)
+                || living.stream().anyMatch(Program::hasUnwrittenLines);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.jvm.IdlePolling;
 import dev.ordeal.nemesis.jvm.NodeVisit;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
@@ -15,6 +16,7 @@ import dev.ordeal.workloads.session.LiveClusters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /// The program that carries out a run in virtual time. It is a process of the same simulation as its nodes, so that clients, faults and
@@ -61,7 +63,12 @@ final class InsideRun {
                         ? ""
                         : awaited.map("  waiting for "::concat).orElse("");
         System.out.println(PROGRESS + loop.nanos() + " " + progress.inWords(awaited) + restarts);
-        var unused = loop.after(PROGRESS_NANOS, () -> tellProgress(loop, runner, nodes));
+        Runnable next = () -> tellProgress(loop, runner, nodes);
+        if (nodes.sleepsWhenIdle()) {
+            IdlePolling.afterProgress(Duration.ofNanos(PROGRESS_NANOS), () -> loop.after(0, next));
+        } else {
+            var unused = loop.after(PROGRESS_NANOS, next);
+        }
     }
 
     private static void carryOut(Scenario scenario) throws IOException {

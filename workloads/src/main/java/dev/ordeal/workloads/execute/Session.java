@@ -228,6 +228,9 @@ public final class Session {
         if (plan.spec().stopOnViolation()) {
             runner.stopAtViolationOf(plan.checks());
         }
+        if (plan.timing() != null && plan.timing().loadTimeoutNanos() > 0) {
+            runner.useLoadTimeout(Duration.ofNanos(plan.timing().loadTimeoutNanos()));
+        }
         return runner;
     }
 

@@ -396,6 +396,11 @@ public final class PlanJson {
         complete(plan.path("strikes"), "moment", NullNode.instance);
         complete(plan.path("strikes"), "trigger", NullNode.instance);
         plan.putIfAbsent("timing", NullNode.instance);
+        if (plan.path("timing") instanceof ObjectNode timing) {
+            timing.putIfAbsent("startsFast", timing.booleanNode(false));
+            timing.putIfAbsent("sleepsWhenIdle", timing.booleanNode(false));
+            timing.putIfAbsent("loadTimeoutNanos", timing.numberNode(0));
+        }
         plan.putIfAbsent("demands", JSON.createArrayNode());
         plan.putIfAbsent("generatedDemands", NullNode.instance);
         plan.putIfAbsent("rules", JSON.valueToTree(RunRules.DEFAULT));

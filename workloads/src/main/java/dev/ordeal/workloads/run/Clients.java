@@ -12,12 +12,15 @@ import dev.ordeal.workloads.plan.Retry;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.workload.LastSeen;
 import dev.ordeal.workloads.workload.Workload;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The clients of a run and their open operations. They repeat an operation only if the plan says so.
 final class Clients implements AutoCloseable {
@@ -53,6 +56,7 @@ final class Clients implements AutoCloseable {
     long unknown;
     private long failuresSinceAnswer;
     private boolean closed;
+    private @Nullable Duration longTimeout;
 
     Clients(RunSpec spec, Cluster cluster, Recorder recorder) {
         this.spec = spec;
@@ -134,7 +138,23 @@ final class Clients implements AutoCloseable {
         Consumer<Completion> onOutcome = outcome -> end(call, outcome);
         Consumer<Completion> onAnswer =
                 answer -> scheduler.after(0, () -> retries.after(answer, call, onOutcome));
-        connection.call(operation, spec.operationTimeout(), onAnswer);
+        connection.call(
+                operation,
+                Objects.requireNonNullElse(longTimeout, spec.operationTimeout()),
+                onAnswer);
+    }
+
+    void waitLonger(Duration timeout) {
+        longTimeout = timeout;
+    }
+
+    /// Ends [#waitLonger]. Open operations have the usual timeout left, so that one which hangs does not use up the time for healing.
+    void waitAsUsual() {
+        if (longTimeout != null) {
+            longTimeout = null;
+            List<Call> waiting = List.copyOf(open);
+            var unused = scheduler.after(spec.operationTimeout().toNanos(), () -> giveUp(waiting));
+        }
     }
 
     private void end(Call call, Completion completion) {
@@ -196,7 +216,11 @@ final class Clients implements AutoCloseable {
 
     /// Ends every open operation with an unknown outcome.
     void giveUp() {
-        for (Call call : List.copyOf(open)) {
+        giveUp(List.copyOf(open));
+    }
+
+    private void giveUp(List<Call> calls) {
+        for (Call call : calls) {
             end(call, new Completion.Unknown("no answer when the run moved on"));
         }
     }

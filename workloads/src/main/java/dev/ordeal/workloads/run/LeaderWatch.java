@@ -39,7 +39,7 @@ final class LeaderWatch {
     }
 
     private void saw(List<NodeStatus> leaders) {
-        if (!stopped) {
+        if (!stopped && (cluster.tellsLeaders() || !cluster.sleepsWhenIdle())) {
             NodeStatus.newestLeader(leaders).ifPresentOrElse(this::seen, this::nobody);
             // A search pays for each question, and its strikes ask for themselves.
             long interval =

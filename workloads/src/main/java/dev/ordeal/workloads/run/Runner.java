@@ -88,6 +88,7 @@ public final class Runner {
 
     private RunPhase phase = RunPhase.START;
     private long loadEndsNanos;
+    private @Nullable Duration loadTimeout;
 
     /// The number of planned operations that were due, and of those for which no client was free.
     private int arrived;
@@ -233,6 +234,11 @@ public final class Runner {
         recorder.watchedBy(new ViolationWatch(checks, judges, stop));
     }
 
+    /// Gives the operations of the load another timeout. Call it before [#start].
+    public void useLoadTimeout(Duration timeout) {
+        loadTimeout = timeout;
+    }
+
     private void stopAt(ViolationWatch.Seen seen) {
         if (!loadOver.isDone()) {
             violation = recorder.violation(seen);
@@ -313,6 +319,10 @@ public final class Runner {
 
     private CompletableFuture<Void> load() {
         enter(RunPhase.LOAD);
+        cluster.beginLoad();
+        if (loadTimeout != null) {
+            clients.waitLonger(loadTimeout);
+        }
         long answeredBefore = clients.ok;
         long turnedAwayBefore = cluster.turnedAway();
         long started = scheduler.nanos();
@@ -332,6 +342,7 @@ public final class Runner {
                     }
                     enter(RunPhase.HEAL);
                     cluster.calm();
+                    clients.waitAsUsual();
                 });
         return CompletableFuture.allOf(
                 healing, strikes.run(() -> clients.ok).exceptionally(this::cutBecauseOf));
@@ -456,6 +467,11 @@ public final class Runner {
                         .filter(own -> !own.last().isEmpty())
                         .map(own -> own.settle().toNanos())
                         .orElse(0L);
+        if (cluster.sleepsWhenIdle()) {
+            CompletableFuture<Boolean> over = new CompletableFuture<>();
+            var unused = scheduler.after(nanos, () -> over.complete(false));
+            return over;
+        }
         return until(patience(nanos), () -> false);
     }
 
