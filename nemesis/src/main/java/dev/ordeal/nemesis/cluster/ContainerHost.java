@@ -12,6 +12,9 @@ public interface ContainerHost {
     /// The TCP ports on which the node listens for other machines. The node does not notice the question.
     List<Integer> listeningPorts(NodeId node);
 
+    /// The same together with those of the containers that share its network namespace.
+    List<Integer> portsInNamespaceOf(NodeId node);
+
     /// Of a node that has exited.
     int exitCode(NodeId node);
 

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.system.Lifecycle;
 import dev.ordeal.nemesis.system.Shell;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -97,7 +98,7 @@ final class ContainerReadiness {
             health = Need.REQUIRED;
             portDeadlineNanos = System.nanoTime() + spec.startTimeout().toNanos();
         } else if (health == Need.EXPECTED && current.hasUsedUpRetries()) {
-            note(node + " is unhealthy, but no service waits for that: " + why.get());
+            note(node + " is unhealthy, but no service requires its health: " + why.get());
             health = Need.NONE;
         } else {
             return why;
@@ -139,10 +140,17 @@ final class ContainerReadiness {
 
     /// True also if it need not.
     boolean listens() {
-        return port == Need.NONE
-                || openPorts().stream()
-                        .anyMatch(open ->
-                                expectedPorts().isEmpty() || expectedPorts().contains(open));
+        if (port == Need.NONE) {
+            return true;
+        }
+        return expectedPorts().isEmpty()
+                ? !openPorts().isEmpty()
+                : !Collections.disjoint(
+                        expectedPorts(), host.containers().orElseThrow().portsInNamespaceOf(node));
+    }
+
+    boolean awaitsHealthCheck() {
+        return probe != null;
     }
 
     private List<Integer> expectedPorts() {

@@ -53,7 +53,19 @@ final class ContainerStart {
 
     private volatile long lastReadyNanos = System.nanoTime();
 
-    private record Progress(CountDownLatch started, CountDownLatch ready) {}
+    private record Progress(CountDownLatch started, CountDownLatch healthy, CountDownLatch ready) {
+        Progress() {
+            this(new CountDownLatch(1), new CountDownLatch(1), new CountDownLatch(1));
+        }
+
+        CountDownLatch of(Lifecycle.Await condition) {
+            return switch (condition) {
+                case STARTED -> started;
+                case HEALTHY -> healthy;
+                case READY -> ready;
+            };
+        }
+    }
 
     ContainerStart(
             ClusterSpec spec,
@@ -70,10 +82,7 @@ final class ContainerStart {
                 .forEach(node ->
                         system.jobsBefore(node).forEach(job -> jobs.put(job.machine(), job)));
         Stream.concat(spec.ids().stream(), jobs.keySet().stream())
-                .forEach(machine ->
-                        progress.put(
-                                machine,
-                                new Progress(new CountDownLatch(1), new CountDownLatch(1))));
+                .forEach(machine -> progress.put(machine, new Progress()));
     }
 
     /// @throws ClusterException at the first failure
@@ -104,9 +113,7 @@ final class ContainerStart {
     private NodeId start(NodeId machine) throws InterruptedException {
         Lifecycle lifecycle = system.lifecycle(machine).orElseThrow();
         for (Map.Entry<NodeId, Lifecycle.Await> dependency : lifecycle.dependencies().entrySet()) {
-            Progress other = progressOf(dependency.getKey());
-            (dependency.getValue() == Lifecycle.Await.STARTED ? other.started : other.ready)
-                    .await();
+            progressOf(dependency.getKey()).of(dependency.getValue()).await();
         }
         waiting.put(machine, "");
         FromImages.Job job = jobs.get(machine);
@@ -121,6 +128,7 @@ final class ContainerStart {
         lastReadyNanos = System.nanoTime();
         waiting.remove(machine);
         progressOf(machine).started.countDown();
+        progressOf(machine).healthy.countDown();
         progressOf(machine).ready.countDown();
         return machine;
     }
@@ -185,6 +193,9 @@ final class ContainerStart {
             Optional<String> whyNot = whyNotReady(node, untilStable);
             if (whyNot.isEmpty()) {
                 break;
+            }
+            if (!container.readiness().awaitsHealthCheck()) {
+                progressOf(node).healthy.countDown();
             }
             waiting.put(node, whyNot.get());
             if (isHopeless(restart, patience)) {

@@ -6,7 +6,6 @@ import dev.ordeal.nemesis.system.NetworkSettings;
 import dev.ordeal.virtual.world.Host;
 import dev.ordeal.virtual.world.HostAddress;
 import dev.ordeal.virtual.world.Network;
-import java.util.List;
 import java.util.function.Consumer;
 
 /// The network of a machine that runs an image, as Docker sets it up: `/etc/hosts` has the container itself, and DNS has the others.
@@ -33,10 +32,12 @@ final class ContainerNetwork {
         Network net = VirtualHost.simulation().world.net;
         settings =
                 system.networkSettings()
-                        .getOrDefault(
-                                machine, new NetworkSettings(machine.name(), List.of(), List.of()));
+                        .getOrDefault(machine, NetworkSettings.named(machine.name()));
         host = net.host(machine.name());
         host.setHostname(settings.hostname());
+        host.dnsNames.addAll(settings.dnsNames());
+        host.exposesLoopback = settings.usesHostNetwork();
+        settings.published().forEach((at, port) -> net.publish(at, machine.name(), port));
         net.makeContainer(host, onUnknownName);
     }
 

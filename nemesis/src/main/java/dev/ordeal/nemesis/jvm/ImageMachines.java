@@ -14,11 +14,13 @@ import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.virtual.world.Disk;
 import dev.ordeal.virtual.world.World;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
@@ -115,11 +117,8 @@ final class ImageMachines implements ContainerHost {
                         host.entryPointMachine(name, directory), program -> Variables.inImage());
         Shell.Job command =
                 new Shell.Job(job.launch().command(), job.launch().environment(), directory);
-        RestartPolicy policy =
-                ((FromImages) spec.system())
-                        .lifecycle(name)
-                        .map(Lifecycle::restart)
-                        .orElse(RestartPolicy.NO);
+        Optional<Lifecycle> lifecycle = ((FromImages) spec.system()).lifecycle(name);
+        RestartPolicy policy = lifecycle.map(Lifecycle::restart).orElse(RestartPolicy.NO);
         Duration backOff = Duration.ZERO;
         long deadline = System.nanoTime() + JOB_LIMIT.toNanos();
         for (int restarts = 0; ; restarts++) {
@@ -138,6 +137,10 @@ final class ImageMachines implements ContainerHost {
             if (!policy.restartsAfter(exit.code(), restarts)
                     || hasCrashed(exit)
                     || System.nanoTime() > deadline) {
+                if (!hasCrashed(exit) && lifecycle.filter(Lifecycle::mayFail).isPresent()) {
+                    note("the job " + name + ", which is not required, " + ExitWords.of(exit));
+                    return;
+                }
                 throw new ClusterException(name + ", which others wait for, " + ExitWords.of(exit));
             }
             backOff = RestartPolicy.backOff(backOff, Duration.ofNanos(System.nanoTime() - began));
@@ -179,6 +182,16 @@ final class ImageMachines implements ContainerHost {
     public List<Integer> listeningPorts(NodeId node) {
         World world = VirtualHost.simulation().world;
         return world.net.listeningPorts(world.net.host(node.name()));
+    }
+
+    @Override
+    public List<Integer> portsInNamespaceOf(NodeId node) {
+        World world = VirtualHost.simulation().world;
+        InetAddress address = world.net.host(node.name()).address;
+        return world.net.hosts().stream()
+                .filter(other -> other.address.equals(address))
+                .flatMap(other -> world.net.listeningPorts(other).stream())
+                .toList();
     }
 
     @Override

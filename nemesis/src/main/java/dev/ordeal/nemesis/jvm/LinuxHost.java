@@ -139,6 +139,10 @@ final class LinuxHost extends VirtualHost {
     public void prepare(NodeId node) {
         super.prepare(node);
         images.prepare(node);
+        if (spec.system() instanceof FromImages) {
+            // Its names resolve before it has started.
+            networks.computeIfAbsent(node, this::newNetwork);
+        }
     }
 
     @Override

@@ -11,15 +11,19 @@ import org.jspecify.annotations.Nullable;
 /// @param dependencies the nodes and jobs that it waits for
 /// @param ports it is ready when it listens on one of these; empty: on any port; null: it need not listen
 /// @param postStart commands to run in it after its first start
+/// @param mayFail whether it is a job without which the others start, too
 public record Lifecycle(
         SortedMap<NodeId, Await> dependencies,
         @Nullable List<Integer> ports,
         @Nullable HealthCheck healthCheck,
         List<Hook> postStart,
-        RestartPolicy restart) {
+        RestartPolicy restart,
+        boolean mayFail) {
     public enum Await {
         STARTED,
-        /// Healthy, or completed if it is a job.
+        /// Its health check has passed, whether or not it listens.
+        HEALTHY,
+        /// Healthy and listening, or completed if it is a job.
         READY
     }
 
@@ -34,6 +38,6 @@ public record Lifecycle(
 
     public Lifecycle readyWhen(
             @Nullable List<Integer> otherPorts, @Nullable HealthCheck otherCheck) {
-        return new Lifecycle(dependencies, otherPorts, otherCheck, postStart, restart);
+        return new Lifecycle(dependencies, otherPorts, otherCheck, postStart, restart, mayFail);
     }
 }

@@ -10,6 +10,7 @@ import dev.ordeal.systems.image.ImageSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +39,10 @@ public final class ComposeFile {
     private final Map<String, ComposeService> services = new LinkedHashMap<>();
     private final ProjectLoader loader;
     private final Map<NodeId, ComposeService> machines = new LinkedHashMap<>();
+
+    /// For a service whose `network_mode` names another service, that one.
+    private final Map<ComposeService, ComposeService> joined = new HashMap<>();
+
     private final Set<String> written;
     private final SortedMap<NodeId, NetworkSettings> networkSettings;
 
@@ -69,10 +74,46 @@ public final class ComposeFile {
             }
         }
         services.values().removeIf(service -> service.count == 0);
+        services.values().forEach(this::joinNetwork);
         services.values().forEach(this::link);
         nameMachines();
-        networkSettings = ComposeNetworks.read(file.get("networks"), machines);
+        networkSettings =
+                ComposeNetworks.read(
+                        file.get("networks"), loader.projectName, machines, this::networkOwnerOf);
         services.values().forEach(this::noteSharing);
+    }
+
+    private void joinNetwork(ComposeService service) {
+        String mode = service.networkMode;
+        if (mode.matches("|host|bridge|default")) {
+            return;
+        }
+        Optional<ComposeService> owner =
+                services.values().stream()
+                        .filter(other ->
+                                mode.equals("service:" + other.name)
+                                        || mode.equals(
+                                                "container:"
+                                                        + other.keys.get("container_name").text()))
+                        .findFirst();
+        if (owner.isPresent()) {
+            joined.put(service, owner.get());
+            service.dependencies.putIfAbsent(owner.get().name, Condition.SERVICE_STARTED);
+        } else if (mode.startsWith("service:")
+                && !written.contains(mode.substring("service:".length()))) {
+            service.keys.get("network_mode").problem("there is no such service");
+        } else {
+            service.ignored.add("network_mode " + mode);
+        }
+    }
+
+    /// The service whose network namespace it has: mostly itself.
+    private ComposeService networkOwnerOf(ComposeService service) {
+        // A cycle is a problem of the dependencies.
+        return Stream.iterate(service, Objects::nonNull, joined::get)
+                .limit(services.size())
+                .toList()
+                .getLast();
     }
 
     private void link(ComposeService service) {
@@ -111,11 +152,13 @@ public final class ComposeFile {
 
     /// All nodes are in one network.
     private void noteSharing(ComposeService service) {
-        if (services.values().stream()
-                .anyMatch(other ->
-                        Collections.disjoint(
-                                ComposeNetworks.namesOf(service),
-                                ComposeNetworks.namesOf(other)))) {
+        if (service.networkMode.isEmpty()
+                && services.values().stream()
+                        .filter(other -> other.networkMode.isEmpty())
+                        .anyMatch(other ->
+                                Collections.disjoint(
+                                        ComposeNetworks.namesOf(service),
+                                        ComposeNetworks.namesOf(other)))) {
             service.ignored.add("separate networks");
         }
     }
@@ -166,6 +209,14 @@ public final class ComposeFile {
                 .collect(Collectors.toSet());
     }
 
+    /// Whether another service does not start unless this condition comes to hold.
+    boolean isRequired(ComposeService service, Condition condition) {
+        return services.values().stream()
+                .anyMatch(other ->
+                        other.dependencies.get(service.name) == condition
+                                && !other.optionalDependencies.contains(service.name));
+    }
+
     /// Its nodes, or the one machine of a job.
     public List<NodeId> machinesOf(ComposeService service) {
         return Service.of(service.name, isJob(service) ? 1 : service.count, List.of()).nodes();
@@ -176,9 +227,15 @@ public final class ComposeFile {
         SortedMap<NodeId, Lifecycle.Await> awaited = new TreeMap<>();
         service.dependencies.forEach((name, condition) -> {
             Lifecycle.Await await =
-                    condition == Condition.SERVICE_STARTED
-                            ? Lifecycle.Await.STARTED
-                            : Lifecycle.Await.READY;
+                    switch (condition) {
+                        case SERVICE_STARTED -> Lifecycle.Await.STARTED;
+                        // The ports of the other service may be this one's.
+                        case SERVICE_HEALTHY ->
+                                networkOwnerOf(service).name.equals(name)
+                                        ? Lifecycle.Await.HEALTHY
+                                        : Lifecycle.Await.READY;
+                        case SERVICE_COMPLETED_SUCCESSFULLY -> Lifecycle.Await.READY;
+                    };
             named(name)
                     .map(this::machinesOf)
                     .orElse(List.of())

@@ -6,6 +6,8 @@ import dev.ordeal.nemesis.system.NetworkSettings.SubnetAddress;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +15,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Gives the containers of a compose file their host names and addresses: the fixed ones, and free ones where a network has a subnet.
 final class ComposeNetworks {
     private static final int HOST_NAME_MAX = 64;
+
+    /// For namespaces of several containers: a part of the default network, 10.0.0.0/8, that no other machine gets.
+    private static final Subnet SHARED_ADDRESSES = Subnet.parse("10.255.0.0/16").orElseThrow();
+
+    private static final int DEFAULT_PREFIX = 8;
 
     private enum Family {
         IPV4("ipv4_address", "172.20.0.5", 24),
@@ -52,23 +61,95 @@ final class ComposeNetworks {
 
     private final Set<InetAddress> assigned = new HashSet<>();
 
-    private ComposeNetworks() {}
+    private final Value networks;
+    private final String project;
+
+    /// The simulated host of the engine, which has the published ports and the containers with `network_mode: host`.
+    private final SubnetAddress engineHost;
+
+    private ComposeNetworks(Value networks, String project, Collection<ComposeService> services) {
+        this.networks = networks;
+        this.project = project;
+        networks.map().forEach(this::readPools);
+        services.forEach(this::reserveFixedAddresses);
+        engineHost = assignShared();
+    }
 
     /// @param networks the top-level key
+    /// @param ownerOf the service whose network namespace a service has
     static SortedMap<NodeId, NetworkSettings> read(
-            Value networks, Map<NodeId, ComposeService> machines) {
-        ComposeNetworks reader = new ComposeNetworks();
-        networks.map().forEach(reader::readPools);
-        machines.values().forEach(reader::reserveFixedAddresses);
+            Value networks,
+            String project,
+            Map<NodeId, ComposeService> machines,
+            UnaryOperator<ComposeService> ownerOf) {
+        ComposeNetworks reader = new ComposeNetworks(networks, project, machines.values());
+        Set<ComposeService> shared =
+                machines.values().stream()
+                        .filter(service -> !ownerOf.apply(service).equals(service))
+                        .map(ownerOf)
+                        .collect(Collectors.toSet());
         SortedMap<NodeId, NetworkSettings> settings = new TreeMap<>();
+        Map<ComposeService, NetworkSettings> ofOwners = new HashMap<>();
+        machines.forEach((machine, service) -> {
+            if (ownerOf.apply(service).equals(service)) {
+                NetworkSettings own = reader.settingsOf(machine, service, shared.contains(service));
+                settings.put(machine, own);
+                ofOwners.putIfAbsent(service, own);
+            }
+        });
         machines.forEach((machine, service) ->
-                settings.put(
-                        machine,
-                        new NetworkSettings(
-                                hostname(machine, service),
-                                reader.assign(service),
-                                extraHosts(service))));
+                settings.computeIfAbsent(machine, guest -> ofOwners.get(ownerOf.apply(service))));
         return settings;
+    }
+
+    private NetworkSettings settingsOf(NodeId machine, ComposeService service, boolean isShared) {
+        boolean usesHostNetwork = service.networkMode.equals("host");
+        List<SubnetAddress> addresses =
+                new ArrayList<>(usesHostNetwork ? List.of(engineHost) : assign(service));
+        if (isShared && addresses.stream().noneMatch(each -> Family.IPV4.has(each.address()))) {
+            addresses.add(assignShared());
+        }
+        return new NetworkSettings(
+                hostname(machine, service),
+                addresses,
+                extraHosts(service),
+                dnsNames(machine, service),
+                usesHostNetwork,
+                usesHostNetwork
+                        ? Map.of()
+                        : PublishedPorts.read(service.keys.get("ports"), engineHost.address()));
+    }
+
+    private SubnetAddress assignShared() {
+        InetAddress free =
+                SHARED_ADDRESSES
+                        .hosts()
+                        .filter(each -> !reserved.contains(each))
+                        .findFirst()
+                        .orElseThrow();
+        reserved.add(free);
+        return new SubnetAddress(free, DEFAULT_PREFIX);
+    }
+
+    /// The name that Compose gives the container, and each of its names followed by that of a network: `shop-db-1`, `db.shop_default`.
+    private List<String> dnsNames(NodeId machine, ComposeService service) {
+
+        String replica = service.count == 1 ? "1" : machine.name().replaceFirst(".*-", "");
+        String container = String.join("-", project, service.name, replica);
+        List<String> names = new ArrayList<>(List.of(container));
+        for (String key : namesOf(service)) {
+            Value network = networks.get(key);
+            Value external = network.get("external");
+            String suffix =
+                    network.get("name")
+                            .textOr(
+                                    external.isText() && external.isTrue()
+                                            ? key
+                                            : project + "_" + key);
+            Stream.concat(Stream.of(service.name, container), service.aliases.stream())
+                    .forEach(name -> names.add(name + "." + suffix));
+        }
+        return names;
     }
 
     static List<String> namesOf(ComposeService service) {
@@ -180,8 +261,8 @@ final class ComposeNetworks {
         return hostname.text().isEmpty() ? machine.name() : hostname.text();
     }
 
-    /// A map, or a list of `NAME=ADDRESS` or `NAME:ADDRESS`. `host-gateway` would be the user's machine, which no node reaches.
-    private static List<String> extraHosts(ComposeService service) {
+    /// A map, or a list of `NAME=ADDRESS` or `NAME:ADDRESS`.
+    private List<String> extraHosts(ComposeService service) {
         Value hosts = service.keys.get("extra_hosts");
         Stream<String> entries =
                 hosts.isMap()
@@ -195,6 +276,9 @@ final class ComposeNetworks {
             String[] parts = entry.replaceAll("[\\[\\]\\s]", "").split("[=:]", 2);
             if (parts.length == 2 && Subnet.parseAddress(parts[1]).isPresent()) {
                 lines.add(parts[1] + "\t" + parts[0]);
+            } else if (parts.length == 2 && parts[1].equals("host-gateway")) {
+                lines.add(engineHost.address().getHostAddress() + "\t" + parts[0]);
+                service.ignored.add("programs of your machine at " + parts[0]);
             } else {
                 service.ignored.add("extra_hosts " + entry);
             }

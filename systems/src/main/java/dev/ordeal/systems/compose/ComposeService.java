@@ -52,6 +52,7 @@ public final class ComposeService {
                     "stdin_open",
                     "tty",
                     "networks",
+                    "network_mode",
                     "restart");
 
     /// They change nothing that a node could notice in virtual time.
@@ -98,12 +99,16 @@ public final class ComposeService {
     /// Empty: the name of its node.
     final String hostname;
 
+    final String networkMode;
     final ServiceLifecycle lifecycle;
 
     final List<ServiceMount> mounts;
     final boolean isReadOnly;
     final List<VolumesFrom> volumesFrom;
     final Map<String, Condition> dependencies = new LinkedHashMap<>();
+
+    /// Those of its dependencies that have `required: false`.
+    final Set<String> optionalDependencies = new TreeSet<>();
 
     /// What it asks for, and does not get.
     final Set<String> ignored = new LinkedHashSet<>();
@@ -115,6 +120,7 @@ public final class ComposeService {
         keys = file.get("services").get(name);
         count = count();
         hostname = keys.get("hostname").text();
+        networkMode = keys.get("network_mode").text();
         process = new ServiceProcess(keys);
         ports = ports();
         image = new ImageSource(keys.get("image").text(), name, build());
@@ -219,6 +225,9 @@ public final class ComposeService {
                         dependencies.put(link.replaceFirst(":.*", ""), Condition.SERVICE_STARTED));
         Value all = keys.get("depends_on");
         for (String other : all.names()) {
+            if (!isRequired(all.option(other))) {
+                optionalDependencies.add(other);
+            }
             Value condition = all.option(other).option("condition");
             try {
                 dependencies.put(

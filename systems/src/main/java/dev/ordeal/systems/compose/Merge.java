@@ -85,7 +85,13 @@ final class Merge {
             case "build" -> value.withEntries(Map.of("context", value));
             case "networks" -> byName(value, Map.of());
             case "depends_on" ->
-                    byName(value, Map.of("condition", value.withText("service_started")));
+                    byName(
+                            value,
+                            Map.of(
+                                    "condition",
+                                    value.withText("service_started"),
+                                    "required",
+                                    value.withText("true")));
             default -> value;
         };
     }

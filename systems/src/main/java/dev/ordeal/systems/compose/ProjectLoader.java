@@ -32,6 +32,8 @@ final class ProjectLoader {
     /// The variables that were looked up so far.
     final Map<String, String> usedVariables = new TreeMap<>();
 
+    String projectName = "";
+
     ProjectLoader(Function<Path, ComposeFile.Yaml> parser) {
         this.parser = parser;
     }
@@ -51,6 +53,7 @@ final class ProjectLoader {
                 name.toLowerCase(Locale.ROOT)
                         .replaceAll("[^a-z0-9_-]", "")
                         .replaceFirst("^[_-]+", ""));
+        projectName = Objects.requireNonNull(variables.get(PROJECT_NAME));
         return resolve(documents, variables);
     }
 

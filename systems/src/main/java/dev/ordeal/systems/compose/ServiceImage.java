@@ -48,6 +48,8 @@ public final class ServiceImage {
     private final ImageSource source;
     private final Set<Condition> conditions;
     private final SortedMap<NodeId, Lifecycle.Await> dependencies;
+    private final boolean mustBeHealthy;
+    private final boolean mayFail;
     private final Images images;
     private final Map<VolumesFrom, ServiceImage> lenders = new LinkedHashMap<>();
     private final boolean isLender;
@@ -59,6 +61,10 @@ public final class ServiceImage {
         this.conditions = file.conditionsOn(service);
         this.dependencies = file.dependenciesOf(service);
         this.images = images;
+        mustBeHealthy = file.isRequired(service, Condition.SERVICE_HEALTHY);
+        mayFail =
+                file.isJob(service)
+                        && !file.isRequired(service, Condition.SERVICE_COMPLETED_SUCCESSFULLY);
         file.lendersOf(service)
                 .forEach((from, lender) ->
                         lenders.put(from, new ServiceImage(file, lender, images)));
@@ -231,7 +237,8 @@ public final class ServiceImage {
                 !service.ports.isEmpty() || isServerByImage() ? service.ports : null,
                 healthCheck(),
                 service.lifecycle.postStart().stream().map(this::hook).toList(),
-                service.lifecycle.restart());
+                service.lifecycle.restart(),
+                mayFail);
     }
 
     private Lifecycle.Hook hook(ServiceLifecycle.Hook hook) {
@@ -262,7 +269,7 @@ public final class ServiceImage {
                         .healthTiming()
                         .orElse(config().healthTiming())
                         .orElse(HealthCheck.Timing.DEFAULT),
-                isAwaited);
+                mustBeHealthy);
     }
 
     /// Whether the image's `EXPOSE` applies. A worker often has the image of a server, with another command.

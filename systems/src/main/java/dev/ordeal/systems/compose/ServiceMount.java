@@ -31,7 +31,7 @@ record ServiceMount(
             ServiceMount mount = entry.isMap() ? ofMap(entry, here) : ofText(entry.text(), here);
             if (!mount.target.matches("/.*[^/].*")) {
                 entry.problem("the place in the container must be an absolute path below /");
-            } else if (mount.isOfRealMachine()) {
+            } else if (mount.isOfRealMachine() || entry.option("type").text().equals("image")) {
                 ignored.accept("the volume " + mount.target);
             } else {
                 mounts.add(mount);

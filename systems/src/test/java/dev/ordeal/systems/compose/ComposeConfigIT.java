@@ -60,6 +60,7 @@ final class ComposeConfigIT {
                             service.mounts,
                             service.aliases,
                             service.dependencies,
+                            service.optionalDependencies,
                             service.lifecycle));
         }
         return services;
@@ -83,7 +84,7 @@ services:
     ports: ["80:8000"]
     volumes: ["./old:/data", "./logs:/logs"]
     networks: [default]
-    depends_on: {db: {condition: service_healthy}, cache: {condition: service_healthy}}
+    depends_on: {db: {condition: service_healthy}, cache: {condition: service_healthy, required: false}}
     healthcheck: {test: [CMD, old], interval: 1m30s}
   db: {image: db, ports: [1], expose: [2], environment: {A: a, B: b}, user: db}
   cache: {image: cache}

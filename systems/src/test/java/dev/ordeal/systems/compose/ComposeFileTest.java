@@ -136,9 +136,46 @@ final class ComposeFileTest {
                         "primary[192.0.2.3/25, fd00:0:0:0:0:0:0:5/64]");
         assertThat(file.networkSettings().values())
                 .flatMap(NetworkSettings::extraHosts)
-                .containsExactly("192.0.2.9\told", "::1\tsix");
+                .containsExactly("192.0.2.9\told", "::1\tsix", "10.255.0.1\tmine");
         assertThat(file.notHonoured().orElseThrow())
-                .endsWith("file: extra_hosts mine:host-gateway (db)");
+                .endsWith("file: programs of your machine at mine (db)");
+    }
+
+    @Test
+    void containersOfOneNetworkNamespaceHaveOneAddress() throws IOException {
+        ComposeFile file =
+                read(
+"""
+name: shop
+services:
+  a: {image: app, network_mode: "service:b"}
+  b: {image: app, network_mode: "container:tunnel"}
+  c: {image: app, container_name: tunnel, ports: [80, "127.0.0.1::81", "[::1]:90-91:82-83", "53:53/udp", {target: 84, published: 92}]}
+  d: {image: app, network_mode: host}
+  e: {image: app, network_mode: none}
+""");
+        List<NetworkSettings> settings = List.copyOf(file.networkSettings().values());
+
+        assertThat(settings)
+                .flatMap(NetworkSettings::addresses)
+                .map(each -> each.address().getHostAddress())
+                .containsExactly("10.255.0.2", "10.255.0.2", "10.255.0.2", "10.255.0.1");
+        assertThat(settings.get(2).published().entrySet())
+                .map(port -> port.getKey().getPort() + ":" + port.getValue())
+                .containsExactly("90:82", "91:83", "92:84");
+        assertThat(settings.get(2).dnsNames())
+                .contains("shop-c-1", "c.shop_default", "tunnel.shop_default");
+        assertThat(file.notHonoured().orElseThrow()).endsWith("file: network_mode none (e)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, would wait for itself", "c, no such service"})
+    void aNetworkModeThatLeadsNowhereIsAProblem(String other, String problem) {
+        assertThatThrownBy(() ->
+                        read(
+                                "services: {a: {image: app, network_mode: 'service:b'}, b: {image: app, network_mode: 'service:%s'}}"
+                                        .formatted(other)))
+                .hasMessageContaining(problem);
     }
 
     @ParameterizedTest

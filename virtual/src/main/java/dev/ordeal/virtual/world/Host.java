@@ -30,6 +30,12 @@ public final class Host {
     /// Further names, which other machines may have too.
     public final List<String> aliases = new ArrayList<>();
 
+    /// Further names that only DNS knows, and no `/etc/hosts`.
+    public final List<String> dnsNames = new ArrayList<>();
+
+    /// Whether others also reach what listens at its loopback address: clients run on the engine's host, and so does a container in its network.
+    public boolean exposesLoopback;
+
     private String hostname;
 
     /// Those that the user has chosen, or else one of each family. Those of IPv4 come first.
@@ -121,7 +127,9 @@ public final class Host {
     }
 
     boolean isNamed(String wanted) {
-        return name.equalsIgnoreCase(wanted) || aliases.stream().anyMatch(wanted::equalsIgnoreCase);
+        return name.equalsIgnoreCase(wanted)
+                || Stream.concat(aliases.stream(), dnsNames.stream())
+                        .anyMatch(wanted::equalsIgnoreCase);
     }
 
     /// Whether other machines reach it at this address.

@@ -27,7 +27,9 @@ final class Listeners {
     List<Integer> publicPorts(Host host) {
         return all.stream()
                 .filter(each ->
-                        each.node.host == host && !each.local.getAddress().isLoopbackAddress())
+                        each.node.host == host
+                                && (host.exposesLoopback
+                                        || !each.local.getAddress().isLoopbackAddress()))
                 .map(each -> each.local.getPort())
                 .distinct()
                 .sorted()
@@ -43,6 +45,9 @@ final class Listeners {
     /// Who gets a connection; null if nobody does. Among those that share a port it depends on the client's port.
     @Nullable Listener of(Host host, InetSocketAddress to, int clientPort) {
         List<Listener> found = at(host, Binding.of(to));
+        if (found.isEmpty() && host.exposesLoopback && host.isAt(to.getAddress())) {
+            found = at(host, Binding.of(new InetSocketAddress(Host.LOOPBACK, to.getPort())));
+        }
         InetAddress address = to.getAddress();
         if (found.stream().anyMatch(each -> each.local.getAddress().equals(address))) {
             found.removeIf(each -> !each.local.getAddress().equals(address));

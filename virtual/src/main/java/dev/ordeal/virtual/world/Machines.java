@@ -33,6 +33,10 @@ final class Machines {
     /// The addresses that the user has chosen, by machine.
     final Map<String, List<HostAddress>> fixed = new TreeMap<>();
 
+    record Forward(String machine, int port) {}
+
+    final Map<InetSocketAddress, Forward> published = new HashMap<>();
+
     private int ports;
 
     Machines(Scheduler scheduler, long seed) {
@@ -87,13 +91,34 @@ final class Machines {
     /// The machine that packets to this address and port reach.
     @Nullable Host target(Host from, InetSocketAddress to) {
         if (!from.has(to.getAddress())) {
-            return at(to.getAddress());
+            Host first = at(to.getAddress());
+            return first == null ? null : ownerAtAddressOf(first, to.getPort());
         }
         if (from.resolver != null) {
-            return from;
+            return to.equals(Resolver.ADDRESS) ? from : ownerAtAddressOf(from, to.getPort());
         }
         List<Host> owner = owners.getOrDefault(to.getPort(), List.of());
         return to.getAddress().isLoopbackAddress() && owner.size() == 1 ? owner.getFirst() : from;
+    }
+
+    /// Containers that share a network namespace are machines with the same address. A port leads to the one that has opened it.
+    private Host ownerAtAddressOf(Host host, int port) {
+        List<Host> candidates = owners.getOrDefault(port, List.of());
+        return candidates.contains(host)
+                ? host
+                : candidates.stream()
+                        .filter(other -> other.address.equals(host.address))
+                        .findFirst()
+                        .orElse(host);
+    }
+
+    /// Where a connection ends: at another machine if the port is published for it.
+    InetSocketAddress forwarded(Host from, InetSocketAddress to) {
+        InetAddress address = from.has(to.getAddress()) ? from.address : to.getAddress();
+        Forward forward = published.get(new InetSocketAddress(address, to.getPort()));
+        return forward == null || to.equals(Resolver.ADDRESS)
+                ? to
+                : new InetSocketAddress(host(forward.machine).address, forward.port);
     }
 
     List<Host> targets(Host from, InetSocketAddress to) {

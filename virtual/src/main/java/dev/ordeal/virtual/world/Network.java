@@ -50,6 +50,11 @@ public final class Network {
         machines.fixed.put(name, List.copyOf(addresses));
     }
 
+    /// Forwards the TCP connections to an address to a port of a machine, as Docker does for `ports`.
+    public void publish(InetSocketAddress at, String machine, int port) {
+        machines.published.putIfAbsent(at, new Machines.Forward(machine, port));
+    }
+
     /// Gives a machine the network of a container: a DNS server at 127.0.0.11, and a `localhost` that leads to no other machine.
     ///
     /// @param onUnknownName is called for each query for a name that no machine has
@@ -213,6 +218,7 @@ public final class Network {
         } else if (!here.hasRoute(to.getAddress())) {
             throw new CodedException(ErrorCode.ENETUNREACH);
         }
+        remote = machines.forwarded(here, remote);
         Host there = machines.target(here, remote);
         InetAddress address =
                 from == null || from.getAddress().isAnyLocalAddress()

@@ -132,6 +132,7 @@ final class Resolver {
         return machines.all().stream()
                 .filter(other -> other.isNamed(name))
                 .flatMap(this::visibleAddresses)
+                .distinct()
                 .toList();
     }
 

@@ -167,6 +167,40 @@ networks:
     }
 
     @Test
+    void containersShareNetworkNamespacesAndStartWithoutOptionalDependencies() throws Exception {
+        assertThat(
+                        run(
+                                "--faults partition,pause,kill:store --time 8s",
+"""
+name: habits
+services:
+  tunnel: {image: box, command: sleep 9999, ports: ["8080:80"], healthcheck: {test: "true", interval: 1s}}
+  store: {image: box, network_mode: "service:tunnel", depends_on: {tunnel: {condition: service_healthy}}}
+  sidecar: {image: box, network_mode: "service:store", command: sh -c 'sleep 1; wget -qO- 127.0.0.1'}
+  caller:
+    image: box
+    extra_hosts: ["engine:host-gateway"]
+    depends_on: {sidecar: {condition: service_completed_successfully}}
+    command: wget -qO- engine:8080 habits-tunnel-1 tunnel.habits_default
+  seed: {image: box, command: "false"}
+  sick: {image: box, healthcheck: {test: "false", interval: 1s}}
+  web:
+    image: box
+    network_mode: host
+    depends_on:
+      caller: {condition: service_completed_successfully}
+      seed: {condition: service_completed_successfully, required: false}
+      sick: {condition: service_healthy, required: false}
+    command: sh -ec 'wget -qO /tmp/index.html 127.0.0.1:8080; exec httpd -f -p 127.0.0.1:80 -h /tmp'
+"""))
+                .contains(
+                        "seed, which is not required, ended with exit code 1", "sick is unhealthy")
+                .doesNotContain("does not listen", "network_mode")
+                .endsWith("exit code 0");
+        assertThat(recorded("nodes/caller.log")).isEqualTo("right\n".repeat(3));
+    }
+
+    @Test
     void anErrorExitWithoutAFaultIsAFinding() throws Exception {
         assertThat(
                         run(
@@ -203,7 +237,7 @@ services:
       - {command: [sh, -ec, '[ $$(id -u) = 7 ]; echo $$WORD >index.html'], user: "7", working_dir: /tmp, environment: [WORD=right]}
   web: {image: box, command: sh -c 'until wget -qO /tmp/index.html late 2>/dev/null; do sleep 5; done; exec serve'}
 """))
-                .contains("late is unhealthy, but no service waits for that")
+                .contains("late is unhealthy, but no service requires its health")
                 .endsWith("exit code 0");
     }
 
