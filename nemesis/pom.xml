@@ -22,8 +22,8 @@
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-checker</artifactId>
     </dependency>
-    <!-- Optional: virtual time, for nodes in one JVM; Docker's libraries, for clusters of containers; and JNA, for slow links between
-         network namespaces. -->
+    <!-- Optional: virtual time, for nodes in one JVM; Docker's libraries, for clusters of containers; Bouncy Castle, for the certificates
+         of stubs; and JNA, for slow links between network namespaces. -->
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-virtual</artifactId>
@@ -42,6 +42,11 @@
     <dependency>
       <groupId>com.github.docker-java</groupId>
       <artifactId>docker-java-transport-zerodep</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

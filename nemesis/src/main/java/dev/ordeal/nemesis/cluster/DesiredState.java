@@ -46,6 +46,7 @@ public record DesiredState(
                         case Injection.AtCall call ->
                                 call.fault() == CallFault.FAIL
                                         && desired.unwritable.add(call.node());
+                        case Injection.AtOutside outside -> false;
                         case Injection.Maintained chore -> false;
                         case Injection.ClockSkew wrong -> desired.skewed.addAll(wrong.nodes());
                         case Injection.Reconfigured reconfigured -> false;

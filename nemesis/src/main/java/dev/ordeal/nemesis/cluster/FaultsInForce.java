@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.fault.Impairment;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -67,6 +68,7 @@ final class FaultsInForce {
     private final Administrator administrator;
     private final Repeats repeats;
     private final Chores chores;
+    private final Outages outages;
     private final Set<Injection> injections = new LinkedHashSet<>();
 
     /// Whether the links of each flapping injection are down at the moment.
@@ -106,6 +108,7 @@ final class FaultsInForce {
         this.clocks = new Clocks(clockThread, scheduler::nanos, host::setClock);
         this.administrator = new Administrator(scheduler, random.split(), new Members(), TIMEOUTS);
         this.chores = new Chores(Explorable.of(spec.system()), host, workers);
+        this.outages = new Outages(CallsOutside.of(spec.system()));
         this.repeats = new Repeats(scheduler, random.split());
     }
 
@@ -165,6 +168,7 @@ final class FaultsInForce {
             }
             case Injection.ClockSkew skewed when isNew -> onClocks(() -> clocks.strike(skewed));
             case Injection.AtCall call -> workers.change(() -> diskFaults.strike(call));
+            case Injection.AtOutside outside -> outages.strike(outside);
             case Injection.Maintained chore -> {
                 chores.begin(chore);
                 yield CompletableFuture.completedFuture(null);
@@ -200,6 +204,7 @@ final class FaultsInForce {
             case Injection.Reconfigured reconfigured ->
                     change().thenCompose(done -> administrator.heal(reconfigured))
                             .thenCompose(done -> membersAreLeftAlone());
+            case Injection.AtOutside outside -> outages.heal(outside);
             case Injection.ClockSkew skewed when spec.clocks() ->
                     change().thenCompose(done -> onClocks(() -> clocks.heal(skewed)));
             case Injection.AtCall call ->
@@ -349,6 +354,7 @@ final class FaultsInForce {
                                 isInForce == expectEffect,
                                 (isInForce ? "a" : "no") + " call of " + call.node() + " has it"));
             }
+            case Injection.AtOutside outside -> outages.probe(outside, expectEffect);
             case Injection.Maintained chore -> chores.probe(chore, expectEffect);
             case Injection.Storm(var nodes) ->
                     workers.ask(() -> Prober.atEach(nodes, prober::timeouts));
@@ -370,6 +376,7 @@ final class FaultsInForce {
     /// Whether its effect depends on the nodes. The simulation carries out all others itself.
     private static boolean mayFail(Injection injection) {
         return injection instanceof Injection.AtCall
+                || injection instanceof Injection.AtOutside
                 || injection instanceof Injection.Maintained
                 || injection instanceof Injection.Reconfigured
                 || injection instanceof Injection.Storm;

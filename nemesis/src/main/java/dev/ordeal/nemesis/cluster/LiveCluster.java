@@ -10,9 +10,12 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.MembershipChange;
 import dev.ordeal.nemesis.fault.Moment;
+import dev.ordeal.nemesis.fault.OutsideFault;
 import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.nemesis.outside.OutsideServices;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
+import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.FromImages;
@@ -150,6 +153,10 @@ public final class LiveCluster implements Cluster {
                 isExact || spec.system() instanceof FromImages ? workers::await : workers::change;
         return thread.apply(
                         () -> {
+                            if (host.supervisor().isEmpty()
+                                    && !CallsOutside.of(spec.system()).isEmpty()) {
+                                throw new ClusterException(OutsideServices.NEEDS_VIRTUAL);
+                            }
                             if (!host.hasContainers()) {
                                 Optional<String> why = spec.system().whyNotInstalled();
                                 if (why.isPresent()) {
@@ -440,6 +447,10 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public Optional<String> whyUnsupported(Fault fault) {
+        if (fault instanceof OutsideFault outside) {
+            return whyMissing(Control.OUTSIDE)
+                    .or(() -> outside.whyNoTarget(CallsOutside.of(spec.system())));
+        }
         return fault.equals(TRANSFER) && spec.system() instanceof Membership membership
                 ? membership.whyNoTransfer().or(() -> Cluster.super.whyUnsupported(fault))
                 : Cluster.super.whyUnsupported(fault);

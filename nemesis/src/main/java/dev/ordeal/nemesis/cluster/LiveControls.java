@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.cluster;
 
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.DurableFiles;
 import dev.ordeal.nemesis.system.ElectionTimeouts;
 import dev.ordeal.nemesis.system.Explorable;
@@ -57,6 +58,11 @@ record LiveControls(TestedSystem system, NodeHost host) {
             case BREAKPOINT ->
                     Optional.of("only --cluster virtual can hold a node in a system call")
                             .filter(why -> host.supervisor().isEmpty());
+            case OUTSIDE ->
+                    Optional.of(
+                                    system.name()
+                                            + " has no outside services: describe them under outside in ordeal.yaml")
+                            .filter(why -> CallsOutside.of(system).isEmpty());
             case CHORE ->
                     Optional.of(system.name() + " names no chores")
                             .filter(why -> Explorable.of(system).chores().isEmpty());

@@ -11,6 +11,9 @@ public enum OptionalLibraries {
     TAR(
             "org.apache.commons.compress.archivers.tar.TarFile",
             "images need org.apache.commons:commons-compress on the class path"),
+    CERTIFICATES(
+            "org.bouncycastle.asn1.ASN1Encoding",
+            "outside services need org.bouncycastle:bcprov-jdk18on on the class path"),
     JNA(
             "com.sun.jna.Native",
             "slow links between network namespaces need net.java.dev.jna:jna on the class path");

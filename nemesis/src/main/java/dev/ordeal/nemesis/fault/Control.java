@@ -33,6 +33,8 @@ public enum Control {
     LEADER,
     /// Holds a node in a system call, for a [Trigger].
     BREAKPOINT,
+    /// Makes the stubs of outside services fail requests.
+    OUTSIDE,
     /// Asks a node for a [Chore].
     CHORE
 }

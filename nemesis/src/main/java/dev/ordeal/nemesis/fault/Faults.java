@@ -125,7 +125,7 @@ public final class Faults {
     /// The fault with this [text][Fault#text], as plans have it.
     public static Fault named(String text) {
         List<String> words = List.of(text.strip().split("[: ]+", -1));
-        if (words.size() == 3) {
+        if (words.size() == 3 && !words.getFirst().equals(OutsideFault.KIND)) {
             return new AtService(named(words.get(0) + " " + words.get(1)), words.get(2));
         }
         if (words.size() == 2 && words.getFirst().equals(Chore.KIND)) {
@@ -146,6 +146,9 @@ public final class Faults {
 
     /// @param words a kind, and perhaps a variant
     private static List<Fault> variants(List<String> words) {
+        if (words.getFirst().equals(OutsideFault.KIND)) {
+            return OutsideFault.parse(words.subList(1, words.size()));
+        }
         return ALL.stream()
                 .filter(it ->
                         words.equals(List.of(it.kind()))
@@ -189,6 +192,7 @@ public final class Faults {
         }
         List<String> choices = new ArrayList<>(kinds());
         ALL.forEach(fault -> choices.add(fault.kind() + ":" + fault.variant()));
+        choices.add(OutsideFault.KIND);
         String guess = Closest.suggestion(typed, choices);
         return guess.isEmpty() ? "" : "." + guess;
     }

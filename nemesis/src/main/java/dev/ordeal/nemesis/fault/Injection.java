@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.fault;
 
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.outside.OutsideFailure;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Set;
@@ -184,6 +185,20 @@ public sealed interface Injection {
         @Override
         public SortedSet<NodeId> nodes() {
             return new TreeSet<>(Set.of(node));
+        }
+    }
+
+    /// Outside services fail a share of the requests, in percent.
+    ///
+    /// @param target a host or a route; empty: all
+    record AtOutside(OutsideFailure failure, String target, int strength) implements Injection {
+        public AtOutside {
+            strength = percent(strength);
+        }
+
+        @Override
+        public SortedSet<NodeId> nodes() {
+            return Collections.emptySortedSet();
         }
     }
 

@@ -34,6 +34,7 @@ final class LinuxHost extends VirtualHost {
 
     final ContainerNotes notes = new ContainerNotes(spec.directory());
     private final ImageMachines images = new ImageMachines(spec, this);
+    private final StubMachines stubs = new StubMachines(spec);
 
     private final Supervisor supervisor = new LinuxSupervisor();
     private final Map<NodeId, ContainerNetwork> networks = new ConcurrentSkipListMap<>();
@@ -101,7 +102,7 @@ final class LinuxHost extends VirtualHost {
         List<String> properties = List.of("-D" + JavaProgram.SIMULATED + "=true");
         Equipment forJvms = Machine.outside(() -> new JvmEquipment(spec.seed(), properties));
         Path asserted = published.containsKey(node) ? directory : spec.directory();
-        Equipment equipment = new AssertionSinks(forJvms, view(node), asserted);
+        Equipment equipment = stubs.withTrust(new AssertionSinks(forJvms, view(node), asserted));
         Machine machine =
                 new Machine(node.name(), directory, view(node), beside(node.name()), equipment);
         Volumes image = images.volumesOf(node.name());
@@ -133,6 +134,11 @@ final class LinuxHost extends VirtualHost {
                                         + " does not resolve: it is no service, and there is no outside network");
                     }
                 });
+    }
+
+    @Override
+    public void prepare() {
+        stubs.start();
     }
 
     @Override
@@ -200,6 +206,7 @@ final class LinuxHost extends VirtualHost {
         notes.addAbout(
                 unknownNames,
                 "virtual time has no outside network, so these names did not resolve: %s");
+        stubs.close().forEach(notes::add);
         if (!started.isEmpty()) {
             writeUsedFiles();
         }

@@ -15,6 +15,7 @@ import dev.ordeal.virtual.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -191,11 +192,25 @@ final class Machine {
                     world,
                     name,
                     new LinuxProgram.Start(
-                            command, environment, start, folders, equipment, container),
+                            command,
+                            withDefaults(environment),
+                            start,
+                            folders,
+                            equipment,
+                            container),
                     printed);
         } catch (IOException e) {
             throw new ClusterException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private Map<String, String> withDefaults(Map<String, String> environment) {
+        Map<String, String> variables = new LinkedHashMap<>(environment);
+        equipment
+                .variables()
+                .forEach((name, value) ->
+                        variables.merge(name, value, (own, usual) -> own.isEmpty() ? usual : own));
+        return variables;
     }
 
     /// The folders and files that each machine has of its own. What was in them stays when a node starts again.

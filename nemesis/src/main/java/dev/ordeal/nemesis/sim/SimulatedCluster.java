@@ -360,6 +360,7 @@ public final class SimulatedCluster implements Cluster {
                             system.changesMembers()
                                     ? null
                                     : "the members of " + system.name() + " never change";
+                    case OUTSIDE -> "simulated nodes call no outside services";
                     case BREAKPOINT, CHORE ->
                             "simulated nodes are no programs: use --cluster virtual";
                     case ELECTION_TIMEOUT ->
@@ -556,6 +557,7 @@ public final class SimulatedCluster implements Cluster {
             case Injection.Reconfigured reconfigured ->
                     CompletableFuture.runAsync(() -> {}, in(ASK_NANOS))
                             .thenCompose(asked -> administrator.probe(reconfigured, expectEffect));
+            case Injection.AtOutside outside -> asked(() -> new ProbeResult(false, "no stubs"));
             case Injection.AtCall call -> asked(() -> new ProbeResult(false, "no system calls"));
             case Injection.Maintained chore -> asked(() -> new ProbeResult(false, "no chores"));
             case Injection.Storm(var victims) ->

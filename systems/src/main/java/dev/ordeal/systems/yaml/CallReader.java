@@ -75,7 +75,7 @@ record CallReader(String name, Set<String> workloads, List<String> variables) {
                 reading(operation));
     }
 
-    private static String header(Section headers, String name) {
+    static String header(Section headers, String name) {
         String value = headers.text(name);
         if (!name.matches("[\\w.-]+") || value.chars().anyMatch(Character::isISOControl)) {
             headers.problem(

@@ -3,6 +3,7 @@ package dev.ordeal.systems.yaml;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.outside.OutsideServices;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.LogRules;
@@ -51,6 +52,7 @@ final class Description {
     /// The names of the services whose nodes are asked that.
     final List<String> led;
 
+    final OutsideServices outside;
     final LoadDescription load;
     final LogRules logRules;
     final Promises promises;
@@ -129,6 +131,7 @@ final class Description {
             chores = reader.chores();
         }
         nodes = services.stream().mapToInt(ServiceDescription::count).sum();
+        outside = OutsideSection.read(all, services);
 
         load = new LoadDescription(all, here, clientServices());
         logRules = all.section("log").map(Description::logRules).orElse(LogRules.USUAL);

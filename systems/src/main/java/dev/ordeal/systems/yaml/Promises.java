@@ -1,6 +1,7 @@
 package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.OutsideFault;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.LogInvariant;
 import java.util.LinkedHashSet;
@@ -28,7 +29,8 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
     private static boolean tolerance(Section map, String name, Predicate<String> isService) {
         Set<String> kinds = new LinkedHashSet<>(List.of(Explorable.FIRST_START));
         Set<String> narrower = new LinkedHashSet<>();
-        Stream.concat(Faults.all().stream(), Faults.ofSearch().stream())
+        Stream.of(Faults.all(), Faults.ofSearch(), OutsideFault.all())
+                .flatMap(List::stream)
                 .forEach(fault -> {
                     kinds.add(fault.kind());
                     narrower.add(fault.kind() + ":" + fault.variant());
@@ -38,6 +40,7 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
                 parts.length > 1
                         && kinds.contains(parts[0])
                         && !parts[0].equals(Explorable.FIRST_START)
+                        && !parts[0].equals(OutsideFault.KIND)
                         && isService.test(parts[1]);
         if (!kinds.contains(name) && !narrower.contains(name) && !isAtService) {
             map.problem(

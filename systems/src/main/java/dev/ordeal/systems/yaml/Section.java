@@ -53,6 +53,7 @@ public final class Section {
             tests.environment: {URL: "http://{address:client}"}
             docker: {packages: [nodejs, redis-server]}
             docker.packages: [nodejs, redis-server]
+            outside: {api.example.com: {charges: {http: POST /charges}}}
             ports: {client: 8000, peer: 9000}
             start: [python3, server.py, "--id", "{id}", "--listen", "{listen:client}"]
             environment: {STORE_HOME: "{data}"}
@@ -139,11 +140,15 @@ public final class Section {
     }
 
     private static String example(String path) {
+        if (path.matches("outside\\..+\\.(http|headers)")) {
+            return path.endsWith("http") ? "http: POST /charges" : example("headers");
+        }
         String known =
                 path.replaceFirst("^attach\\.nodes\\.n\\d+", "attach.nodes.n1")
                         .replaceFirst("^(services|operations)\\.[^.]+\\.", "")
                         .replaceFirst("^operations\\..+", "operations.order")
                         .replaceFirst("^services\\..+", "services.api")
+                        .replaceFirst("^outside\\..+", "outside")
                         .replaceFirst("^checks\\.[^.]+", "checks.stock")
                         .replaceFirst("^(settings|invariants)\\..+", "$1.NAME")
                         .replaceFirst("^known\\.[^.]+", "known.ID")

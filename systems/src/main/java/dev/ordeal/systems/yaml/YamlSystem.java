@@ -5,6 +5,8 @@ import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.jvm.ProgramWithStreams;
 import dev.ordeal.nemesis.jvm.Variables;
+import dev.ordeal.nemesis.outside.OutsideServices;
+import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Download;
@@ -43,7 +45,12 @@ import org.jspecify.annotations.Nullable;
 
 /// A system that a [file][Description] describes.
 class YamlSystem extends DescribedSystem
-        implements RunsCommands, HttpStatuses, ContainerImage, Explorable, AutoCloseable {
+        implements RunsCommands,
+                HttpStatuses,
+                ContainerImage,
+                Explorable,
+                CallsOutside,
+                AutoCloseable {
     private final Description description;
     private final Services usual;
     private final AtomicLong turnedAway = new AtomicLong();
@@ -229,6 +236,11 @@ class YamlSystem extends DescribedSystem
     @Override
     public List<LogInvariant> invariants() {
         return description.promises.invariants();
+    }
+
+    @Override
+    public OutsideServices outside() {
+        return description.outside;
     }
 
     @Override

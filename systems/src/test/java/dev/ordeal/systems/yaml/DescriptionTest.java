@@ -167,7 +167,7 @@ final class DescriptionTest {
                         "volumes: 3",
                         "ordeal.yaml:2: there is no key \"volumes\": correct it or leave it out;"
                                 + " there are name, settings, services, ports, attach, compose, nodes, start, environment,"
-                                + " files, links, ready, leader, members, chores, client_of, client, claims,"
+                                + " files, links, ready, leader, members, chores, outside, client_of, client, claims,"
                                 + " lacks, operations, database, settle, tests, log, checks, docker, inherit, tolerates, invariants"),
                 Arguments.of(
                         "{client: 8000, peer: 9000}",

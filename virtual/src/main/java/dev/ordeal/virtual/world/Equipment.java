@@ -53,6 +53,16 @@ public interface Equipment {
     /// Devices by path. A program writes a question with one call, and reads the answer with the next.
     Map<String, UnaryOperator<byte[]>> devices();
 
+    /// Variables for the programs that do not set them.
+    default Map<String, String> variables() {
+        return Map.of();
+    }
+
+    /// Makes what programs read at a path from the real content, which is empty for a missing file; null for ordinary files.
+    default @Nullable UnaryOperator<byte[]> amendment(String path) {
+        return null;
+    }
+
     /// A program opens a path for writing. Returns what receives the bytes of this open file instead of the disk; null for ordinary files.
     default @Nullable Consumer<byte[]> sink(String path) {
         return null;

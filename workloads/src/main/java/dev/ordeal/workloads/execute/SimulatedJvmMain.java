@@ -42,6 +42,8 @@ final class SimulatedJvmMain {
                     "dev.ordeal.systems",
                     "dev.ordeal.workloads",
                     "ch.qos.logback",
+                    "org.bouncycastle.asn1",
+                    "org.bouncycastle.util",
                     "org.jgrapht",
                     "org.jspecify",
                     "org.slf4j",

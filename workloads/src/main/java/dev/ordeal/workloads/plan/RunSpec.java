@@ -4,8 +4,10 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Partition;
+import dev.ordeal.nemesis.outside.OutsideServices;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Attached;
+import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.NodeEvidence;
@@ -223,6 +225,9 @@ public record RunSpec(
             require(false, "there is no system \"" + system + "\"; choose from " + names);
         }
         TestedSystem known = cluster.running(found.get());
+        require(
+                cluster == ClusterKind.VIRTUAL || CallsOutside.of(known).isEmpty(),
+                OutsideServices.NEEDS_VIRTUAL);
         require(
                 known instanceof Attached == (cluster == ClusterKind.ATTACH),
                 known instanceof Attached

@@ -392,6 +392,11 @@ final class Strikes {
         return cluster.strike(injection)
                 .thenCompose(done -> {
                     recorder.struck(strike, injection);
+                    if (injection instanceof Injection.AtOutside) {
+                        // Only its end shows whether it has hit a request.
+                        return load.waitUntil(began + part(strike, step.to()))
+                                .thenCompose(over -> cluster.probe(injection, true));
+                    }
                     return cluster.probe(injection, true);
                 })
                 .thenCompose(probe -> {

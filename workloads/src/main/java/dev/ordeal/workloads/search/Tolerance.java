@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Impairment;
 import dev.ordeal.nemesis.fault.Kill;
 import dev.ordeal.nemesis.fault.Network;
+import dev.ordeal.nemesis.fault.OutsideFault;
 import dev.ordeal.nemesis.fault.Partition;
 import dev.ordeal.nemesis.fault.Pause;
 import dev.ordeal.nemesis.fault.Power;
@@ -40,6 +41,7 @@ public final class Tolerance {
                     "disk:slow",
                     "starve",
                     "hold",
+                    OutsideFault.KIND,
                     "fail",
                     "chore");
 
@@ -83,7 +85,7 @@ public final class Tolerance {
     private static Stream<Fault> ofSearch(RunSpec spec) {
         Explorable system = Explorable.of(system(spec));
         return Stream.concat(
-                Faults.ofSearch().stream(),
+                Stream.concat(Faults.ofSearch().stream(), OutsideFault.all().stream()),
                 system.chores().stream()
                         .filter(chore -> !system.spoils(chore, spec.workload().name()))
                         .map(Chore::new));
@@ -91,6 +93,9 @@ public final class Tolerance {
 
     /// The fault itself if all services bear it; otherwise it is aimed at those that do.
     private static Stream<Fault> borne(TestedSystem system, Fault fault) {
+        if (fault instanceof OutsideFault) {
+            return bears(system, fault, "") ? Stream.of(fault) : Stream.empty();
+        }
         Services services = system.services(system.usualNodes());
         List<String> bearing =
                 services.all().stream()

@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.simulated.SimulatedSystem;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.nemesis.system.Attached;
+import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -139,6 +140,7 @@ public final class RunCommand extends OrdealCommand {
                 "kill: one, leader, minority, all (a crash of the process)",
                 "pause: one, leader",
                 "gc-pause: one, leader",
+                "outside: lost, late, 429, 503 (of stubs in ordeal.yaml)",
                 "rolling-laggard: leader, caught-up",
                 "membership: remove-one, remove-leader, transfer, several",
                 "replacement (only with --cluster sim)",
@@ -363,6 +365,9 @@ public final class RunCommand extends OrdealCommand {
 
     private ClusterKind cluster(String systemName, TestedSystem tested) {
         boolean typed = commandLine().getParseResult().hasMatchedOption("--cluster");
+        if ((!typed || cluster.equals(Clusters.AUTO)) && !CallsOutside.of(tested).isEmpty()) {
+            return ClusterKind.VIRTUAL;
+        }
         if (tested instanceof Attached && !typed) {
             return ClusterKind.ATTACH;
         }

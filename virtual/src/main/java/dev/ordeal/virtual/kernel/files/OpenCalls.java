@@ -5,6 +5,7 @@ import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_ACCMODE;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CLOEXEC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_CREAT;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.O_DIRECTORY;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_RDONLY;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_TRUNC;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_WRONLY;
@@ -92,6 +93,13 @@ public final class OpenCalls {
             return ENOENT;
         }
         UsedFiles.note(program, path);
+        int amended =
+                writes || (flags & O_DIRECTORY) != 0
+                        ? -1
+                        : AmendedFiles.open(thread.process, path, true);
+        if (amended >= 0) {
+            return handOver(thread, amended, cloexec);
+        }
         String text = ProcFs.text(thread.process, path);
         if (text == null) {
             text = procFd.information(thread.process, path);
@@ -102,7 +110,10 @@ public final class OpenCalls {
     }
 
     private Result openInMemory(LinuxThread thread, byte[] bytes, boolean cloexec) {
-        int file = Linux.memfd(bytes);
+        return handOver(thread, Linux.memfd(bytes), cloexec);
+    }
+
+    private Result handOver(LinuxThread thread, int file, boolean cloexec) {
         try {
             return program.openFile(thread, file, cloexec);
         } finally {

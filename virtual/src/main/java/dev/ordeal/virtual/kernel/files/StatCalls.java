@@ -94,7 +94,13 @@ public final class StatCalls {
         String path = Paths.absolute(process, dirfd, name);
         boolean follows = (flags & AT_SYMLINK_NOFOLLOW) == 0;
         byte[] provided = program.equipment.files().get(path);
-        int file = provided != null ? Linux.memfd(provided) : Paths.find(process, path, follows);
+        int file =
+                provided != null
+                        ? Linux.memfd(provided)
+                        : AmendedFiles.open(process, path, follows);
+        if (file < 0) {
+            file = Paths.find(process, path, follows);
+        }
         if (file < 0) {
             return Errno.ofRaw(file);
         }
@@ -114,7 +120,7 @@ public final class StatCalls {
             return replyAndClose(Linux.open("/dev/tty", O_PATH), null, reply);
         }
         String path = simulated == null ? Linux.readlink("/proc/self/fd/" + file) : "";
-        int inode = simulated instanceof Socket socket ? socket.inode() : 0;
+        int inode = simulated instanceof Socket socket ? socket.inode() : AmendedFiles.inode(path);
         try {
             return reply.write(
                     file,

@@ -227,7 +227,12 @@ public final class Linux {
 
     /// A descriptor of a new file in memory, at its beginning.
     public static int memfd(byte[] bytes) {
-        int file = (int) call(SystemCall.MEMFD_CREATE, path("ordeal"), MFD_CLOEXEC, 0);
+        return memfd("ordeal", bytes);
+    }
+
+    /// The same with a name, which `/proc` shows.
+    public static int memfd(String name, byte[] bytes) {
+        int file = (int) call(SystemCall.MEMFD_CREATE, path(name), MFD_CLOEXEC, 0);
         for (int done = 0; done < bytes.length; ) {
             int size = Math.min(SMALL.size(), bytes.length - done);
             SMALL.put(bytes, done, size);

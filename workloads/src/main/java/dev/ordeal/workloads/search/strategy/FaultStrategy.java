@@ -19,7 +19,8 @@ public interface FaultStrategy {
                     new Blackouts(),
                     new BareQuorums(),
                     new RollingAbsences(),
-                    new Delays());
+                    new Delays(),
+                    new OutsideFailures());
 
     /// How often it is drawn, beside the others.
     int weight(Window window);

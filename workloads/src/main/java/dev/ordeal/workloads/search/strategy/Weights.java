@@ -122,6 +122,9 @@ public final class Weights {
     public static final List<String> ROLLING_KINDS =
             List.of("kill", "kill", "kill", "partition", "pause");
 
+    // OutsideFailures
+    public static final int OUTSIDE_FAILURES = 12;
+
     // Delays
     public static final int DELAYS = 2;
     public static final int DELAY_MESSAGE_PERCENT = 50;

@@ -1,0 +1,83 @@
+package dev.ordeal.workloads.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.NewJvm;
+import dev.ordeal.systems.fetch.Commands;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Stubs for outside services, called by real programs in virtual time.
+@Timeout(900)
+final class OutsideIT {
+    private static final Path SOURCES =
+            Path.of(System.getProperty("ordeal.home"), "lab/src/test/resources/outside");
+    private static final String RUN = "run operations --system ordeal.yaml --keys 1 --rate 3 ";
+
+    @TempDir private Path folder;
+
+    @BeforeEach
+    void copyTheApplication() throws IOException {
+        command("cp", "-r", SOURCES + "/.", ".");
+    }
+
+    private void command(String... words) throws IOException {
+        var unused = Commands.run(List.of(words), folder);
+    }
+
+    private String ordeal(String line) throws Exception {
+        return NewJvm.ordeal(folder, Map.of(), List.of(line.split(" ")));
+    }
+
+    private void describe(String lines) throws IOException {
+        Files.writeString(folder.resolve("ordeal.yaml"), lines + "\n", StandardOpenOption.APPEND);
+    }
+
+    private String calls() throws IOException {
+        return Files.readString(folder.resolve("results/latest/nodes/outside.jsonl"));
+    }
+
+    @Test
+    void everyKindOfClientTrustsTheStub() throws Exception {
+        command("go", "build", "-o", "charge", "charge.go");
+        command(System.getProperty("java.home") + "/bin/javac", "--release", "11", "Charge.java");
+        command("install", "-D", "/etc/ssl/certs/ca-certificates.crt", "vendored/cacert.pem");
+        List<String> clients =
+                List.of(
+                        "curl",
+                        "tls12",
+                        "plain",
+                        "copied",
+                        "requests",
+                        "bundled",
+                        "node",
+                        "go",
+                        "java");
+        for (String client : clients) {
+            describe("  %s: {at: start, http: POST /call/%s}".formatted(client, client));
+        }
+
+        assertThat(ordeal(RUN + "--time 1s --timeout 30s --seed 1")).endsWith("exit code 0");
+        assertThat(calls())
+                .as(Files.readString(folder.resolve("results/latest/nodes/api/node.log")))
+                .contains(clients.stream().map("{\"order\":\"%s\"}"::formatted).toList());
+        assertThat(ordeal("replay results/latest")).contains("the replay is the same");
+    }
+
+    @Test
+    void otherClustersAndUnknownRoutesAreRefused() throws Exception {
+        assertThat(ordeal(RUN + "--cluster docker"))
+                .contains("outside needs --cluster virtual")
+                .endsWith("exit code 254");
+        assertThat(ordeal(RUN + "--faults outside:lost:refunds"))
+                .contains("\"refunds\" is neither", "a route (charges)");
+    }
+}
