@@ -172,6 +172,7 @@ public abstract class ClusterContract extends NodeLifeContract {
                 EnumSet.of(
                         Control.CUT,
                         Control.KILL,
+                        Control.STOP,
                         Control.PAUSE,
                         Control.LEADER,
                         Control.DAMAGE_DISK,

@@ -154,6 +154,10 @@ final class AttachedHost extends PublishedHost<String> {
         act(() -> system.kill(node), node);
     }
 
+    /// The command of [Attached#stop] sends it.
+    @Override
+    public void sendStopSignal(NodeId node) {}
+
     @Override
     public void pause(NodeId node) {
         act(() -> system.pause(node), node);
@@ -248,9 +252,11 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public Optional<String> whyNot(Control control) {
-        return control == Control.CLOCK
-                ? Optional.of("the clocks of nodes that run already are left alone")
-                : system.whyNot(Ability.valueOf(control.name()));
+        return switch (control) {
+            case CLOCK -> Optional.of("the clocks of nodes that run already are left alone");
+            case STOP -> system.whyNoStop();
+            default -> system.whyNot(Ability.valueOf(control.name()));
+        };
     }
 
     @Override

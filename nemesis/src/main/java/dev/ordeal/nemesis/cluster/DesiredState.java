@@ -16,6 +16,7 @@ import java.util.TreeSet;
 public record DesiredState(
         SortedSet<Link> cut,
         SortedSet<NodeId> killed,
+        SortedSet<NodeId> stopped,
         SortedSet<NodeId> paused,
         SortedSet<NodeId> inElectionStorm,
         SortedSet<NodeId> skewed,
@@ -28,12 +29,14 @@ public record DesiredState(
                         new TreeSet<>(),
                         new TreeSet<>(),
                         new TreeSet<>(),
+                        new TreeSet<>(),
                         new TreeSet<>());
         for (Injection injection : injections) {
             boolean unused =
                     switch (injection) {
                         case Injection.Cut(var links) -> desired.cut.addAll(links);
                         case Injection.Killed(var nodes) -> desired.killed.addAll(nodes);
+                        case Injection.Stopped(var nodes) -> desired.stopped.addAll(nodes);
                         case Injection.Paused(var nodes) -> desired.paused.addAll(nodes);
                         case Injection.PowerLoss(var nodes) -> desired.killed.addAll(nodes);
                         case Injection.DiskFailed(var failure, int strength, var nodes) ->
@@ -70,11 +73,15 @@ public record DesiredState(
 
     /// Whether some node is down, cut off from another, or unable to write.
     boolean hindersStarts() {
-        return !(cut.isEmpty() && killed.isEmpty() && paused.isEmpty() && unwritable.isEmpty());
+        return !(cut.isEmpty()
+                && killed.isEmpty()
+                && stopped.isEmpty()
+                && paused.isEmpty()
+                && unwritable.isEmpty());
     }
 
     public Life life(NodeId node) {
-        return killed.contains(node)
+        return killed.contains(node) || stopped.contains(node)
                 ? Life.DEAD
                 : paused.contains(node) ? Life.PAUSED : Life.RUNNING;
     }

@@ -69,6 +69,7 @@ final class FaultsInForce {
     private final Repeats repeats;
     private final Chores chores;
     private final Outages outages;
+    private final NodeStops stops;
     private final Set<Injection> injections = new LinkedHashSet<>();
 
     /// Whether the links of each flapping injection are down at the moment.
@@ -109,6 +110,7 @@ final class FaultsInForce {
         this.administrator = new Administrator(scheduler, random.split(), new Members(), TIMEOUTS);
         this.chores = new Chores(Explorable.of(spec.system()), host, workers);
         this.outages = new Outages(CallsOutside.of(spec.system()));
+        this.stops = new NodeStops(spec.system(), host, workers, lives);
         this.repeats = new Repeats(scheduler, random.split());
     }
 
@@ -166,6 +168,11 @@ final class FaultsInForce {
                 cluster.nodes().forEach(node -> watch.of(node).excuse(MEMBERS_CHANGE));
                 yield change().thenCompose(done -> administrator.strike(reconfigured));
             }
+            case Injection.Stopped stop when isNew -> {
+                CompletableFuture<Void> signalled = stops.begin(stop);
+                RunThreads.supervise(cluster.scheduler(), recovering(stops.over(stop)));
+                yield signalled.thenCompose(sent -> change());
+            }
             case Injection.ClockSkew skewed when isNew -> onClocks(() -> clocks.strike(skewed));
             case Injection.AtCall call -> workers.change(() -> diskFaults.strike(call));
             case Injection.AtOutside outside -> outages.strike(outside);
@@ -195,6 +202,9 @@ final class FaultsInForce {
         CompletableFuture<Void> struck = striking.remove(injection);
         if (struck != null && !injections.contains(injection)) {
             return struck.exceptionally(failure -> null).thenCompose(done -> heal(injection));
+        }
+        if (injection instanceof Injection.Stopped stop && !stops.outcome(stop).isDone()) {
+            return stops.over(stop).thenCompose(down -> heal(stop));
         }
         injections.remove(injection);
         flapping.remove(injection);
@@ -311,6 +321,9 @@ final class FaultsInForce {
             return CompletableFuture.completedFuture(
                     new ProbeResult(false, "the one-shot service had completed before"));
         }
+        if (expectEffect && injection instanceof Injection.Stopped stop) {
+            return stops.outcome(stop);
+        }
         // A container that is between two restarts would look like a fault that was not lifted.
         boolean isCertain =
                 cluster.isExact()
@@ -327,6 +340,8 @@ final class FaultsInForce {
         return switch (injection) {
             case Injection.Cut(var links) -> workers.ask(() -> prober.atLinks(links));
             case Injection.Killed(var nodes) ->
+                    workers.ask(() -> killed(nodes, prober, expectEffect));
+            case Injection.Stopped(var nodes) ->
                     workers.ask(() -> killed(nodes, prober, expectEffect));
             case Injection.PowerLoss(var nodes) ->
                     workers.ask(() -> killed(nodes, prober, expectEffect));

@@ -23,7 +23,7 @@ record LiveControls(TestedSystem system, NodeHost host) {
             return host.whyNot(Control.CUT);
         }
         return switch (control) {
-            case CUT, KILL, PAUSE -> host.whyNot(control);
+            case CUT, KILL, STOP, PAUSE -> host.whyNot(control);
             case DELAY -> flap("nothing here delays what links carry", "process" + OR_SIMULATE);
             case LOSE ->
                     flap("the links of these nodes lose no single packets", "netns" + OR_SIMULATE);

@@ -42,6 +42,9 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// Kills a node with SIGKILL, or cleans up behind one that ended by itself.
     void kill(NodeId node);
 
+    /// Sends a running node its [stop signal][TestedSystem#gracefulStop], and does not wait for its exit.
+    void sendStopSignal(NodeId node);
+
     void pause(NodeId node);
 
     void resume(NodeId node);
@@ -172,7 +175,7 @@ public interface NodeHost extends Shells, AutoCloseable {
         return outside(node);
     }
 
-    /// Why it lacks one of the controls that most hosts have: [Control#CUT], [Control#KILL], [Control#PAUSE], [Control#CLOCK]; empty if it
+    /// Why it lacks one of the controls that most hosts have: [Control#CUT], [Control#KILL], [Control#STOP], [Control#PAUSE], [Control#CLOCK]; empty if it
     /// has it.
     default Optional<String> whyNot(Control control) {
         return Optional.empty();

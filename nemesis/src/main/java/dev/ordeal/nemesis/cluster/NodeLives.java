@@ -27,6 +27,9 @@ final class NodeLives {
     /// How long a node is awaited while it is [hindered][#isHindered], or twice the slowest start.
     private static final Duration HINDERED_WAIT = Duration.ofSeconds(5);
 
+    /// Why a node may write failures to its log.
+    private static final String STOPPING = "it was being stopped";
+
     private final ClusterSpec spec;
     private final NodeHost host;
     private final NodeWatch watch;
@@ -50,6 +53,9 @@ final class NodeLives {
 
     /// The nodes that a fault ended before they had served. They count as if they had.
     private final Set<NodeId> interrupted = ConcurrentHashMap.newKeySet();
+
+    /// The nodes that are in their grace period.
+    private final Set<NodeId> stopping = ConcurrentHashMap.newKeySet();
 
     private volatile boolean pausesStarts;
 
@@ -114,6 +120,9 @@ final class NodeLives {
     private Optional<Start> reach(NodeId node) {
         Life current = driven.getOrDefault(node, Life.DEAD);
         Life wanted = desired.life(node);
+        if (isStopping(node) && !desired.killed().contains(node)) {
+            return Optional.empty();
+        }
         if (wanted == Life.DEAD) {
             kill(node);
             return Optional.empty();
@@ -327,14 +336,46 @@ final class NodeLives {
     /// Ends a node in this way, unless it is lost already. The next change starts it, if it shall run.
     void end(NodeId node, Consumer<NodeId> how) {
         if (driven.containsKey(node) && !damage.lost().contains(node)) {
-            starting.remove(node);
-            if (!served.contains(node)) {
-                interrupted.add(node);
-            }
-            watch.of(node).ending();
+            expectEnd(node);
             how.accept(node);
             driven.put(node, Life.DEAD);
+            if (stopping.remove(node)) {
+                watch.of(node).noExcuse(STOPPING);
+            }
         }
+    }
+
+    private void expectEnd(NodeId node) {
+        starting.remove(node);
+        if (!served.contains(node)) {
+            interrupted.add(node);
+        }
+        watch.of(node).ending();
+    }
+
+    /// Sends a node its stop signal. Changes leave it alone until it is [killed][#kill].
+    ///
+    /// @return false if it was down or stopping already
+    boolean beginStop(NodeId node) {
+        if (!wasStarted(node) || isDown(node) || isStopping(node)) {
+            return false;
+        }
+        expectEnd(node);
+        if (host.life(node) == Life.DEAD) {
+            kill(node);
+            return false;
+        }
+        stopping.add(node);
+        watch.of(node).excuse(STOPPING);
+        if (driven.put(node, Life.RUNNING) == Life.PAUSED) {
+            host.resume(node);
+        }
+        host.sendStopSignal(node);
+        return true;
+    }
+
+    boolean isStopping(NodeId node) {
+        return stopping.contains(node);
     }
 
     boolean isReady(NodeId node) {

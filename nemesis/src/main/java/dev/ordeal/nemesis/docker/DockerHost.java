@@ -38,6 +38,7 @@ import dev.ordeal.nemesis.cluster.PublishedHost;
 import dev.ordeal.nemesis.cluster.Watchdog;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ContainerImage;
+import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
@@ -288,7 +289,8 @@ final class DockerHost extends PublishedHost<String> {
 
     /// Makes a container on both networks, and returns its id.
     private String make(Site here, NodeId node, Launch launch) {
-        List<String> arguments = new ArrayList<>(List.of(script(launch), "sh"));
+        List<String> arguments =
+                new ArrayList<>(List.of(script(launch, spec.system().gracefulStop(node)), "sh"));
         arguments.addAll(launch.command());
         Map<String, String> environment = new TreeMap<>(launch.environment());
         if (spec.clocks()) {
@@ -385,7 +387,7 @@ final class DockerHost extends PublishedHost<String> {
 
     /// Starts the companions, and the node's program. Ends with it, or with the daemon that it leaves.
     /// Logs are in the node's folder, because a container's own disappears.
-    private static String script(Launch launch) {
+    private static String script(Launch launch, GracefulStop stop) {
         StringBuilder script = new StringBuilder();
         for (Launch.Companion companion : launch.companions()) {
             script.append(
@@ -394,16 +396,25 @@ final class DockerHost extends PublishedHost<String> {
                             .collect(joining(" ")));
             script.append(" >> " + INSIDE.resolve(companion.name() + ".log") + " 2>&1 & ");
         }
+        if (Set.of("INT", "QUIT").contains(stop.signalName())) {
+            // A shell starts background commands with these two signals ignored.
+            script.append(
+                    "env --default-signal true 2>/dev/null && set -- env --default-signal \"$@\"\n");
+        }
         ProcessMark mark = ProcessMark.draw();
         return script
                 + """
-                trap 'kill -TERM $! 2>/dev/null || kill -TERM -1; wait $!' TERM
+                trap 'if kill -%s $! 2>/dev/null; then wait $!; exit $?; fi; kill -%<s -1' TERM
                 (%s) >> %s 2>&1 &
                 wait $! || exit
                 lives() { grep -qs '%s' /proc/[0-9]*/limits; }
                 while lives || lives; do sleep 0.1; done
                 """
-                        .formatted(mark.script(), INSIDE.resolve("node.log"), mark.pattern());
+                        .formatted(
+                                stop.signalName(),
+                                mark.script(),
+                                INSIDE.resolve("node.log"),
+                                mark.pattern());
     }
 
     private PortBinding published(NodeId node, Port port) {
@@ -456,6 +467,16 @@ final class DockerHost extends PublishedHost<String> {
             return; // It ended earlier by itself; the probe will show that.
         }
         await(node, Life.DEAD);
+    }
+
+    /// The container's script turns `SIGTERM` into the node's own signal.
+    @Override
+    public void sendStopSignal(NodeId node) {
+        try {
+            site().docker.killContainerCmd(started(node)).withSignal("TERM").exec();
+        } catch (ConflictException e) {
+            LOG.debug("{} ended by itself", node);
+        }
     }
 
     @Override

@@ -36,5 +36,7 @@ public enum Control {
     /// Makes the stubs of outside services fail requests.
     OUTSIDE,
     /// Asks a node for a [Chore].
-    CHORE
+    CHORE,
+    /// Asks a process to shut down, with a signal that it can handle.
+    STOP
 }

@@ -48,7 +48,8 @@ public final class Faults {
                         Stream.of(new ElectionStorm()),
                         oneOrLeader.stream().map(GcPause::new),
                         Stream.of(RollingLaggard.Moment.values()).map(RollingLaggard::new),
-                        Stream.of(new Replacement()))
+                        Stream.of(new Replacement()),
+                        Stream.of(Stop.Scope.values()).map(Stop::new))
                 .flatMap(faults -> faults);
     }
 

@@ -40,6 +40,13 @@ public sealed interface Injection {
         }
     }
 
+    /// These nodes got their stop signal. They are shutting down, or have exited.
+    record Stopped(SortedSet<NodeId> nodes) implements Injection {
+        public Stopped {
+            nodes = copyOf(nodes);
+        }
+    }
+
     record Paused(SortedSet<NodeId> nodes) implements Injection {
         public Paused {
             nodes = copyOf(nodes);

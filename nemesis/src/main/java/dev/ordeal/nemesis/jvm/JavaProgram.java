@@ -64,6 +64,12 @@ final class JavaProgram extends Program {
         lacksLibrary |= line.contains("UnsatisfiedLinkError");
     }
 
+    /// [JvmHost] refuses all signals but `SIGTERM`.
+    @Override
+    void signal(int signal) {
+        process.terminate();
+    }
+
     @Override
     void kill() {
         super.kill();

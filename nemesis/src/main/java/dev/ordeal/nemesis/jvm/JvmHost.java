@@ -3,9 +3,12 @@ package dev.ordeal.nemesis.jvm;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.virtual.agent.VirtualNode;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// Runs Java programs as nodes in the JVM of the simulation.
 final class JvmHost extends VirtualHost {
@@ -19,6 +22,18 @@ final class JvmHost extends VirtualHost {
         VirtualNode machine = simulation().node(node.name());
         machine.keepsFilesIn(directory(node), directory(node));
         return JavaProgram.start(machine, command, launch.environment(), log);
+    }
+
+    @Override
+    public Optional<String> whyNot(Control control) {
+        return control == Control.STOP
+                        && spec.ids().stream()
+                                .anyMatch(node ->
+                                        spec.system().gracefulStop(node).signal()
+                                                != GracefulStop.SIGTERM)
+                ? Optional.of(
+                        "programs in one JVM get no other signal than SIGTERM, so use --cluster virtual")
+                : Optional.empty();
     }
 
     JavaCommand command(NodeId node) {

@@ -226,9 +226,9 @@ final class LinuxHost extends VirtualHost {
     private void stopContainers(FromImages system) {
         for (NodeId node : startOrder.reversed()) {
             if (started.get(node) instanceof LinuxNode running) {
-                EntryPoint.Stop stop = system.entryPoint(node).stop();
-                if (stop != null) {
-                    running.stop(stop);
+                EntryPoint entryPoint = system.entryPoint(node);
+                if (entryPoint.stopsAtEnd()) {
+                    running.stop(entryPoint.stop());
                 }
                 running.kill();
             }

@@ -1,7 +1,7 @@
 package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
-import dev.ordeal.nemesis.system.EntryPoint;
+import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.virtual.kernel.LinuxProgram;
 import dev.ordeal.virtual.world.Node;
 import java.nio.file.Path;
@@ -49,13 +49,18 @@ final class LinuxNode extends Program {
         writeLog();
     }
 
+    @Override
+    void signal(int signal) {
+        programs.getFirst().signal(signal);
+    }
+
     /// Sends the stop signal, and waits until the program has exited or its grace period is over.
-    void stop(EntryPoint.Stop stop) {
+    void stop(GracefulStop stop) {
         if (life() != Life.RUNNING) {
             return;
         }
         prints("ordeal: the run is over: sending signal " + stop.signal());
-        programs.getFirst().signal(stop.signal());
+        signal(stop.signal());
         long deadline = System.nanoTime() + stop.gracePeriod().toNanos();
         while (!isOver()
                 && System.nanoTime() < deadline

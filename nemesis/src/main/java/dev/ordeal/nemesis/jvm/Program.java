@@ -38,6 +38,8 @@ abstract class Program {
 
     abstract int exitCode();
 
+    abstract void signal(int signal);
+
     /// What a loss of power undoes on the disk of its machine, in words; empty if it is nothing.
     abstract String loseUnsynced();
 

@@ -148,6 +148,11 @@ abstract class VirtualHost extends PublishedHost<Program> {
     }
 
     @Override
+    public void sendStopSignal(NodeId node) {
+        program(node).signal(spec.system().gracefulStop(node).signal());
+    }
+
+    @Override
     public void pause(NodeId node) {
         program(node).pause(true);
     }

@@ -122,6 +122,11 @@ public abstract class LocalHost extends PublishedHost<List<LocalProgram>> {
     }
 
     @Override
+    public void sendStopSignal(NodeId node) {
+        started(node).getFirst().signalMain(spec.system().gracefulStop(node).signalName());
+    }
+
+    @Override
     public void pause(NodeId node) {
         signal(node, "STOP", Life.PAUSED);
     }

@@ -136,6 +136,11 @@ public final class LocalProgram {
         run("sh", "-c", "kill -" + signal + pids);
     }
 
+    /// Sends a signal to its main process alone, which must pass it on to its children.
+    void signalMain(String signal) {
+        run("sh", "-c", "kill -" + signal + " " + main().pid());
+    }
+
     private static String run(String... command) {
         try {
             return Command.run(new ProcessBuilder(command)).said();

@@ -544,6 +544,7 @@ public final class SimulatedCluster implements Cluster {
         DesiredState desired = DesiredState.expected(injections, injection, expectEffect);
         return switch (injection) {
             case Injection.Cut(var links) -> probeLinks(links, desired);
+            case Injection.Stopped(var victims) -> probeProcesses(victims, desired);
             case Injection.Killed(var victims) -> probeProcesses(victims, desired);
             case Injection.Paused(var victims) -> probeProcesses(victims, desired);
             case Injection.PowerLoss(var victims) -> probeProcesses(victims, desired);

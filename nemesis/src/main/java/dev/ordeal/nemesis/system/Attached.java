@@ -53,6 +53,16 @@ public interface Attached extends TestedSystem {
 
     void kill(NodeId node) throws IOException;
 
+    /// Why [#stop] is not possible, and what to add; empty if it is.
+    default Optional<String> whyNoStop() {
+        return Optional.of(name() + " cannot stop its nodes gracefully, so use kill");
+    }
+
+    /// Shuts a node down as `docker stop` does, and returns when it has exited.
+    default void stop(NodeId node) throws IOException {
+        throw new IOException(name() + " does not implement stop");
+    }
+
     void start(NodeId node) throws IOException;
 
     void pause(NodeId node) throws IOException;

@@ -194,4 +194,9 @@ public interface TestedSystem {
     default Optional<List<String>> inheritedVariables() {
         return Optional.empty();
     }
+
+    /// The signal and the grace period of the fault `stop`.
+    default GracefulStop gracefulStop(NodeId node) {
+        return GracefulStop.DEFAULT;
+    }
 }

@@ -260,6 +260,9 @@ final class ProberTest {
         public void kill(NodeId node) {}
 
         @Override
+        public void sendStopSignal(NodeId node) {}
+
+        @Override
         public void pause(NodeId node) {}
 
         @Override

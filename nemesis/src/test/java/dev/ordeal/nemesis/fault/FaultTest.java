@@ -49,7 +49,7 @@ final class FaultTest {
 
     @Test
     void everyFaultIsReadAsItIsWritten() {
-        assertThat(Faults.all()).hasSize(45).doesNotHaveDuplicates();
+        assertThat(Faults.all()).hasSize(49).doesNotHaveDuplicates();
         for (Fault fault : Faults.all()) {
             assertThat(Faults.parse(fault.text())).isEqualTo(List.of(fault));
         }
@@ -94,7 +94,7 @@ final class FaultTest {
                                 + " disk (slow, full, flip, fail),"
                                 + " clock (fast, slow, jump, freeze, leader-fast, leader-slow, leader-jump, leader-freeze),"
                                 + " membership (remove-one, remove-leader, transfer, several),"
-                                + " election-storm (all), gc-pause (one, leader), rolling-laggard (leader, caught-up), replacement (one), or none");
+                                + " election-storm (all), gc-pause (one, leader), rolling-laggard (leader, caught-up), replacement (one), stop (one, leader, all, rolling), or none");
     }
 
     @ParameterizedTest

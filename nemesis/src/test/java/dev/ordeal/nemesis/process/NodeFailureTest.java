@@ -12,8 +12,10 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
@@ -41,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodeFailureTest {
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");
+    private static final Injection STOP = new Injection.Stopped(new TreeSet<>(List.of(N1)));
 
     private static final String OBEYING =
             "touch up; while :; do if [ -f say ]; then cat say; rm say; fi; if [ -f assert ]; then"
@@ -122,7 +125,9 @@ class NodeFailureTest {
                                 "sentinel",
                                 List.of("sh", "-c", "echo 'panic: two masters'; exec sleep 1000"));
         try (LiveCluster cluster =
-                ProcessCluster.create(new ClusterSpec(1, folder, new Scripts(launch)), loop)) {
+                ProcessCluster.create(
+                        new ClusterSpec(1, folder, new Scripts(launch, GracefulStop.DEFAULT)),
+                        loop)) {
             cluster.onNodeFailure(failures::add);
             loop.runUntil(cluster.start());
             await(cluster, () -> !failures.isEmpty());
@@ -362,6 +367,55 @@ class NodeFailureTest {
         ProcessHandle.of(program).ifPresent(left -> left.onExit().join());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'echo FATAL bye; exit 3', of SIGUSR1: exit code 3, 600",
+        "true, because it still ran 0.00 s after SIGUSR1, 0"
+    })
+    void aStoppedNodeExitsOrIsKilledAndStartsAgain(
+            String handler, String evidence, int graceSeconds) {
+        try (LiveCluster cluster = startedWithHandler(handler, graceSeconds)) {
+            assertThat(strike(cluster, STOP).evidence()).endsWith(evidence);
+            assertThat(cluster.host().life(N1)).isEqualTo(Life.DEAD);
+            loop.runUntil(cluster.heal(STOP));
+            assertThat(cluster.host().life(N1)).isEqualTo(Life.RUNNING);
+            loop.runUntil(cluster.lookAtNodes());
+        }
+        assertThat(failures).noneMatch(failure -> failure.excuse().isEmpty());
+    }
+
+    @Test
+    void healingWaitsForTheExitAndALaterExitIsAFinding() throws IOException {
+        try (LiveCluster cluster = startedWithHandler("true", 600)) {
+            loop.runUntil(cluster.strike(STOP));
+            CompletableFuture<Void> healed = cluster.heal(STOP);
+            loop.runUntil(cluster.restart());
+            assertThat(healed).isNotDone();
+            assertThat(cluster.host().life(N1)).isEqualTo(Life.RUNNING);
+
+            tell(N1, "end", "drained\n");
+            loop.runUntil(healed);
+            assertThat(failures).isEmpty();
+
+            tell(N1, "end", "panic: later\n");
+            await(cluster, () -> !failures.isEmpty());
+        }
+        assertThat(failures.getFirst().excuse()).isEmpty();
+    }
+
+    private LiveCluster startedWithHandler(String handler, int graceSeconds) {
+        GracefulStop stop =
+                new GracefulStop(
+                        GracefulStop.parseSignal("USR1").orElseThrow(),
+                        Duration.ofSeconds(graceSeconds));
+        Scripts system =
+                new Scripts(Launch.of("sh", "-c", "trap '" + handler + "' USR1; " + OBEYING), stop);
+        LiveCluster cluster = ProcessCluster.create(new ClusterSpec(1, folder, system), loop);
+        cluster.onNodeFailure(failures::add);
+        loop.runUntil(cluster.start());
+        return cluster;
+    }
+
     private ProbeResult strike(LiveCluster cluster, Injection injection) {
         loop.runUntil(cluster.strike(injection));
         return loop.runUntil(cluster.probe(injection, true));
@@ -397,9 +451,14 @@ class NodeFailureTest {
         }
     }
 
-    private record Scripts(Launch launch) implements TestedSystem {
+    private record Scripts(Launch launch, GracefulStop stop) implements TestedSystem {
         Scripts(String script) {
-            this(Launch.of("sh", "-c", script));
+            this(Launch.of("sh", "-c", script), GracefulStop.DEFAULT);
+        }
+
+        @Override
+        public GracefulStop gracefulStop(NodeId node) {
+            return stop;
         }
 
         @Override

@@ -122,6 +122,16 @@ class AttachedSystem extends YamlSystem implements Attached {
     }
 
     @Override
+    public Optional<String> whyNoStop() {
+        return lacking("stop", "start");
+    }
+
+    @Override
+    public void stop(NodeId node) throws IOException {
+        bring(node, "stop", State.DOWN);
+    }
+
+    @Override
     public void start(NodeId node) throws IOException {
         accepted.remove(node);
         bring(node, "start", State.RUNNING);

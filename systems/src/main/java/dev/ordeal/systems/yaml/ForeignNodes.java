@@ -19,6 +19,9 @@ import java.util.SortedMap;
 abstract class ForeignNodes {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
+    /// `stop` waits for the grace period of the node.
+    private static final Duration STOP_LIMIT = Duration.ofHours(1);
+
     private final Path here;
 
     /// By verb: `kill`, `start`, …. They may have the placeholders `{id}`, `{n}`, `{container}` and `{began}`, the time at which the run
@@ -49,7 +52,7 @@ abstract class ForeignNodes {
         List<String> words = new ArrayList<>(Objects.requireNonNull(commands.get(verb)));
         values.forEach(
                 (name, value) -> words.replaceAll(it -> it.replace("{" + name + "}", value)));
-        return Commands.run(words, here, LIMIT);
+        return Commands.run(words, here, verb.equals("stop") ? STOP_LIMIT : LIMIT);
     }
 
     /// Adds the commands for containers of a Docker engine on this machine. This machine's firewall cuts links in the network of the
@@ -57,6 +60,7 @@ abstract class ForeignNodes {
     /// can change when it restarts.
     final void useDocker(List<Port> ports) {
         commands.put("kill", List.of("docker", "kill", "--signal", "KILL", "{container}"));
+        commands.put("stop", List.of("docker", "stop", "{container}"));
         commands.put("start", List.of("docker", "start", "{container}"));
         commands.put("pause", List.of("docker", "pause", "{container}"));
         commands.put("resume", List.of("docker", "unpause", "{container}"));

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.EntryPoint;
 import dev.ordeal.nemesis.system.FromImages;
+import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.Lifecycle;
 import dev.ordeal.nemesis.system.NetworkSettings;
 import dev.ordeal.systems.compose.ComposeService;
@@ -37,6 +38,11 @@ class ImageSystem extends YamlSystem implements FromImages {
     @Override
     public Container container(NodeId node) {
         return composed.image(serviceOf(node)).container();
+    }
+
+    @Override
+    public GracefulStop gracefulStop(NodeId node) {
+        return entryPoint(node).stop();
     }
 
     @Override

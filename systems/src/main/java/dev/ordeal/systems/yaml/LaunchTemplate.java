@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import java.util.ArrayList;
@@ -9,9 +10,12 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The `start`, `environment` and `files` of a service.
+/// The `start`, `environment` and `files` of a service, and how it is stopped.
 record LaunchTemplate(
-        List<Template> start, Map<String, Template> environment, Map<String, Template> files)
+        List<Template> start,
+        Map<String, Template> environment,
+        Map<String, Template> files,
+        GracefulStop stop)
         implements Function<Placement, Launch> {
     @Override
     public Launch apply(Placement node) {

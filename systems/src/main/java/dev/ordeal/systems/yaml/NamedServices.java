@@ -17,7 +17,15 @@ import org.jspecify.annotations.Nullable;
 final class NamedServices {
     /// The keys of a file without `services` that now belong to each of them.
     private static final List<String> OF_EACH =
-            List.of("start", "ports", "files", "ready", "leader", "chores");
+            List.of(
+                    "start",
+                    "ports",
+                    "files",
+                    "ready",
+                    "leader",
+                    "chores",
+                    "stop_signal",
+                    "stop_grace_period");
 
     private final Section file;
     private final UserCommands commands;

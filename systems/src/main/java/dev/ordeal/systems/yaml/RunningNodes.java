@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 final class RunningNodes extends ForeignNodes {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final List<String> OF_NODES =
-            List.of("kill", "start", "pause", "resume", "state", "log");
+            List.of("kill", "stop", "start", "pause", "resume", "state", "log");
     private static final List<String> OF_LINKS = List.of("cut", "open", "probe");
 
     private final SortedMap<NodeId, SortedMap<String, Address>> addresses = new TreeMap<>();

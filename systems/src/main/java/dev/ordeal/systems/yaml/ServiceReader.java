@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.LinkRouting;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -62,7 +64,21 @@ final class ServiceReader {
                                 .formatted(path));
             }
         }
-        return new LaunchTemplate(start, environment, files);
+        return new LaunchTemplate(
+                start, environment, files, start.isEmpty() ? GracefulStop.DEFAULT : gracefulStop());
+    }
+
+    private GracefulStop gracefulStop() {
+        String typed = service.optionalText("stop_signal").orElse("SIGTERM");
+        OptionalInt signal = GracefulStop.parseSignal(typed);
+        if (signal.isEmpty()) {
+            service.problem(
+                    "stop_signal",
+                    "stop_signal is a signal such as SIGINT or 2, not \"" + typed + "\"");
+        }
+        return new GracefulStop(
+                signal.orElse(GracefulStop.SIGTERM),
+                service.duration("stop_grace_period").orElse(GracefulStop.DEFAULT.gracePeriod()));
     }
 
     Readiness ready() {

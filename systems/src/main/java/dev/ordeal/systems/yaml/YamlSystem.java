@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.HttpStatuses;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.LogInvariant;
@@ -202,6 +203,13 @@ class YamlSystem extends DescribedSystem
     @Override
     public TestedSystem withSettings(Map<String, String> values) {
         return YamlSource.of(description.withSettings(values));
+    }
+
+    @Override
+    public GracefulStop gracefulStop(NodeId node) {
+        return service(node).launch() instanceof LaunchTemplate launch
+                ? launch.stop()
+                : GracefulStop.DEFAULT;
     }
 
     @Override

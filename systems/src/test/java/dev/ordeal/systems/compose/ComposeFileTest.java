@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.EntryPoint;
+import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.HealthCheck;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Lifecycle;
@@ -94,7 +95,8 @@ final class ComposeFileTest {
                                 true,
                                 false,
                                 true,
-                                new EntryPoint.Stop(signal, Duration.ofSeconds(seconds))));
+                                new GracefulStop(signal, Duration.ofSeconds(seconds)),
+                                true));
         assertThat(file.notHonoured()).isEmpty();
     }
 

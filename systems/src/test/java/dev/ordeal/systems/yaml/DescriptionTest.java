@@ -167,7 +167,7 @@ final class DescriptionTest {
                         "volumes: 3",
                         "ordeal.yaml:2: there is no key \"volumes\": correct it or leave it out;"
                                 + " there are name, settings, services, ports, attach, compose, nodes, start, environment,"
-                                + " files, links, ready, leader, members, chores, outside, client_of, client, claims,"
+                                + " files, stop_signal, stop_grace_period, links, ready, leader, members, chores, outside, client_of, client, claims,"
                                 + " lacks, operations, database, settle, tests, log, checks, docker, inherit, tolerates, invariants"),
                 Arguments.of(
                         "{client: 8000, peer: 9000}",
@@ -409,7 +409,7 @@ final class DescriptionTest {
                 Arguments.of(
                         "kill:",
                         "murder:",
-                        "ordeal.yaml:7: there is no key \"attach.murder\": correct it or leave it out; there are nodes, kill, start, pause, resume, state, log, cut, open, probe"),
+                        "ordeal.yaml:7: there is no key \"attach.murder\": correct it or leave it out; there are nodes, kill, stop, start, pause, resume, state, log, cut, open, probe"),
                 Arguments.of(
                         "ports:",
                         "nodes: 3\nports:",

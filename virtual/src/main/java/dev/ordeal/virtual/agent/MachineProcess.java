@@ -73,7 +73,7 @@ final class MachineProcess implements ProcessHandle {
         return ends(() -> {
             VirtualNode ended = node;
             if (ended != null) {
-                ended.start("SIGTERM", ended.signals::terminate);
+                ended.terminate();
             }
         });
     }

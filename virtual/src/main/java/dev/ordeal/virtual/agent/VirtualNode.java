@@ -105,6 +105,11 @@ public final class VirtualNode extends Node implements Executor {
         return common;
     }
 
+    /// Sends it `SIGTERM`.
+    public void terminate() {
+        start("SIGTERM", signals::terminate);
+    }
+
     /// Starts a thread of this node.
     public void start(String thread, Runnable main) {
         simulation.threads.start(this, thread, main);

@@ -128,6 +128,9 @@ final class RealTimeSpacing {
     }
 
     private static boolean endsStrikeWithRestart(Course.Step step) {
+        if (step.injection() instanceof Injection.Stopped) {
+            return true; // Each step of a rolling stop waits for its restart.
+        }
         return step.to() == 100
                 && switch (step.injection()) {
                     case Injection.Killed killed -> true;

@@ -350,6 +350,7 @@ final class Strikes {
         Set<Course.Step> left = new HashSet<>(course.steps());
         List<CompletableFuture<Long>> steps = new ArrayList<>();
         // If a step repeats an injection, it waits until the earlier one was lifted.
+        // A rolling stop waits until the previous node serves again.
         Map<Injection, CompletableFuture<Long>> before = new HashMap<>();
         for (Course.Step step : course.steps()) {
             CompletableFuture<Void> due =
@@ -357,7 +358,9 @@ final class Strikes {
                             ? completedFuture(null)
                             : load.waitUntil(began + part(strike, step.from()));
             CompletableFuture<Long> last =
-                    before.getOrDefault(step.injection(), completedFuture(0L));
+                    step.injection() instanceof Injection.Stopped && !steps.isEmpty()
+                            ? steps.getLast()
+                            : before.getOrDefault(step.injection(), completedFuture(0L));
             CompletableFuture<Long> done =
                     CompletableFuture.allOf(due, last)
                             .thenCompose(now -> inject(strike, step, began, left));

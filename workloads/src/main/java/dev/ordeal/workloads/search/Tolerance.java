@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.fault.OutsideFault;
 import dev.ordeal.nemesis.fault.Partition;
 import dev.ordeal.nemesis.fault.Pause;
 import dev.ordeal.nemesis.fault.Power;
+import dev.ordeal.nemesis.fault.Stop;
 import dev.ordeal.nemesis.fault.Swizzle;
 import dev.ordeal.nemesis.fault.Target;
 import dev.ordeal.nemesis.system.Explorable;
@@ -43,7 +44,8 @@ public final class Tolerance {
                     "hold",
                     OutsideFault.KIND,
                     "fail",
-                    "chore");
+                    "chore",
+                    "stop");
 
     private Tolerance() {}
 
@@ -52,10 +54,32 @@ public final class Tolerance {
         TestedSystem system = system(spec);
         List<Fault> candidates =
                 Stream.concat(Faults.all().stream(), ofSearch(spec))
+                        .filter(fault -> !isForApplications(fault) || isAskedFor(system, fault))
                         .filter(fault -> spec.nodes() > 1 || !(fault instanceof Partition))
                         .flatMap(fault -> borne(system, fault))
                         .toList();
         return LiveClusters.possible(spec.cluster(), system, candidates);
+    }
+
+    /// The tolerated faults that a search of an application has in addition to [#faults].
+    public static List<Fault> ofApplications(RunSpec spec) {
+        TestedSystem system = system(spec);
+        return LiveClusters.possible(
+                spec.cluster(),
+                system,
+                Faults.all().stream()
+                        .filter(fault -> isForApplications(fault) && !isAskedFor(system, fault))
+                        .flatMap(fault -> borne(system, fault))
+                        .toList());
+    }
+
+    private static boolean isForApplications(Fault fault) {
+        return fault instanceof Stop;
+    }
+
+    private static boolean isAskedFor(TestedSystem system, Fault fault) {
+        Map<String, Boolean> tolerates = Explorable.of(system).tolerates();
+        return names(fault).stream().anyMatch(name -> tolerates.getOrDefault(name, false));
     }
 
     /// Reads `--faults`, which can also name those that only a search has.
@@ -131,6 +155,7 @@ public final class Tolerance {
         Fault pause = new Pause(Target.ONE);
         return switch (fault) {
             case Power power -> List.of(new Kill(power.target()));
+            case Stop stop -> List.of(new Kill(stop.target()));
             case Swizzle swizzle -> List.of(partition, pause);
             case Network network when network.impairment() == Impairment.FLAPPING ->
                     List.of(partition);

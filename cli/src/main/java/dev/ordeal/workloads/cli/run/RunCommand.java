@@ -138,6 +138,7 @@ public final class RunCommand extends OrdealCommand {
                 "The faults, separated by commas. A kind means all its variants that the cluster can inject, kill:leader only this one, pause:api those at one service. Default: none.",
                 "partition: one, leader, halves, majority-ring, one-way",
                 "kill: one, leader, minority, all (a crash of the process)",
+                "stop: one, leader, all, rolling (SIGTERM, and a start)",
                 "pause: one, leader",
                 "gc-pause: one, leader",
                 "outside: lost, late, 429, 503 (of stubs in ordeal.yaml)",

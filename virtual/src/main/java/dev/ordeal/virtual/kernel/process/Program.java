@@ -339,14 +339,18 @@ public abstract class Program extends Node {
         return List.of(hasTerminal() ? Terminal.plainText(line) : line, errors.unfinishedLine());
     }
 
-    /// Sends a signal to the process that was started, as `docker kill --signal` does.
+    /// Sends a signal to the process that was started, as `docker kill --signal` does, or else to the daemon that it has left.
     public void signal(int signal) {
         after(
                 0,
                 () -> {
                     LinuxProcess first = lifecycle.firstProcess();
-                    if (signal != SIGSTOP && !Signals.wouldStop(first, signal)) {
-                        signals.send(first, signal);
+                    LinuxProcess main =
+                            first.over
+                                    ? processes.alive().stream().findFirst().orElse(first)
+                                    : first;
+                    if (signal != SIGSTOP && !Signals.wouldStop(main, signal)) {
+                        signals.send(main, signal);
                     }
                 });
     }
