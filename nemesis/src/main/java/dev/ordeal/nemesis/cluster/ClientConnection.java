@@ -28,6 +28,7 @@ final class ClientConnection implements Connection {
     private final long process;
     private final @Nullable NodeEvidence evidence;
     private final Repeats repeats;
+    private final int maxTimeouts;
     private final ExecutorService thread;
     private long changes;
 
@@ -37,12 +38,15 @@ final class ClientConnection implements Connection {
     private volatile boolean closed;
 
     /// @param evidence names operations as the nodes record them; null: they record nothing
+    /// @param maxTimeouts how many timeouts an operation of several requests may take
     ClientConnection(
             Scheduler scheduler,
             Callable<Client> opener,
             long process,
             @Nullable NodeEvidence evidence,
-            Repeats repeats) {
+            Repeats repeats,
+            int maxTimeouts) {
+        this.maxTimeouts = maxTimeouts;
         this.scheduler = scheduler;
         this.opener = opener;
         this.process = process;
@@ -65,7 +69,7 @@ final class ClientConnection implements Connection {
         }
         begin(
                 open -> open.invoke(operation, timeout),
-                timeout,
+                timeout.multipliedBy(maxTimeouts),
                 completion -> {
                     onCompletion.accept(completion);
                     repeat(operation, completion, timeout);

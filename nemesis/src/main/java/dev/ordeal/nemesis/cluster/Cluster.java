@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Moment;
 import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.NodeStatus;
 import java.nio.file.Path;
 import java.util.List;
@@ -144,6 +145,11 @@ public interface Cluster extends AutoCloseable {
     /// As [dev.ordeal.nemesis.system.HttpStatuses#turnedAway]; 0 for other systems.
     default long turnedAway() {
         return 0;
+    }
+
+    /// Empty if the system's clients have no sessions.
+    default Optional<ClientSessions> sessions() {
+        return Optional.empty();
     }
 
     /// Completes when the listener knows all that happened up to now.

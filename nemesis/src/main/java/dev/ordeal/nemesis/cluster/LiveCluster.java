@@ -16,6 +16,7 @@ import dev.ordeal.nemesis.outside.OutsideServices;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.CallsOutside;
+import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.FromImages;
@@ -326,7 +327,15 @@ public final class LiveCluster implements Cluster {
                 () -> spec.system().open(host.outside(node), process),
                 process,
                 spec.system() instanceof NodeEvidence evidence ? evidence : null,
-                faults.repeats());
+                faults.repeats(),
+                sessions().map(ClientSessions::maxTimeouts).orElse(1));
+    }
+
+    @Override
+    public Optional<ClientSessions> sessions() {
+        return spec.system() instanceof ClientSessions sessions
+                ? Optional.of(sessions)
+                : Optional.empty();
     }
 
     /// The node's address for other nodes. It does not change while the cluster exists.

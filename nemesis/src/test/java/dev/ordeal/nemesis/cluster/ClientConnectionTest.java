@@ -51,7 +51,7 @@ final class ClientConnectionTest {
     }
 
     private ClientConnection connection(Callable<Client> opener, @Nullable NodeEvidence evidence) {
-        return new ClientConnection(loop, opener, 7, evidence, repeats);
+        return new ClientConnection(loop, opener, 7, evidence, repeats, 1);
     }
 
     private Completion call(ClientConnection connection) {

@@ -18,6 +18,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,11 +63,12 @@ final class HttpConnection implements AutoCloseable {
     Response ask(String method, String path, byte[] json, long deadlineNanos) throws IOException {
         Map<String, String> headers =
                 json.length == 0 ? Map.of() : Map.of("Content-Type", "application/json");
-        return ask(method, path, headers, json, deadlineNanos);
+        write(method, path, headers, json, deadlineNanos);
+        return response(method, deadlineNanos);
     }
 
-    /// The same with any body. `Host` and `Content-Length` are added.
-    Response ask(
+    /// Sends a request with any body. `Host` and `Content-Length` are added.
+    void write(
             String method,
             String path,
             Map<String, String> headers,
@@ -89,6 +91,11 @@ final class HttpConnection implements AutoCloseable {
             await(SelectionKey.OP_WRITE);
             channel.write(request);
         }
+    }
+
+    /// Reads the head of the response to the request that was written.
+    Response response(String method, long deadlineNanos) throws IOException {
+        this.deadlineNanos = deadlineNanos;
         Response response;
         do {
             response = new Response(method.equals("HEAD"));
@@ -178,6 +185,7 @@ final class HttpConnection implements AutoCloseable {
 
         final int status;
         final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        final List<String> setCookies = new ArrayList<>();
         private boolean isLast;
         private boolean hasMoreChunks;
 
@@ -213,6 +221,7 @@ final class HttpConnection implements AutoCloseable {
             switch (name.toLowerCase(Locale.ROOT)) {
                 case "content-length" -> bytesLeft = number(value, 10);
                 case "transfer-encoding" -> hasMoreChunks = value.contains("chunked");
+                case "set-cookie" -> setCookies.add(line.substring(colon + 1).strip());
                 case "connection" -> isLast |= value.contains("close");
                 default -> {}
             }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,16 @@ public final class HttpSession implements AutoCloseable {
     ///
     /// @param isCloseDelimited whether the body had no length, so that a crash of the server looks like its end
     public record Response(
-            int status, Map<String, String> headers, String body, boolean isCloseDelimited) {}
+            int status,
+            Map<String, String> headers,
+            List<String> setCookies,
+            String body,
+            boolean isCloseDelimited) {}
+
+    /// A request that has been written.
+    public interface Pending {
+        Response response(long deadlineNanos) throws IOException;
+    }
 
     public HttpSession(Address server) {
         this.server = server;
@@ -32,15 +42,37 @@ public final class HttpSession implements AutoCloseable {
     ///
     /// @throws ConnectException if nothing was sent
     public Response send(Request request, long deadlineNanos) throws IOException {
+        return begin(request, deadlineNanos).response(deadlineNanos);
+    }
+
+    /// For a concurrent request to the same server.
+    public HttpSession another() {
+        return new HttpSession(server);
+    }
+
+    /// Sends a request without waiting for its response.
+    ///
+    /// @throws ConnectException if nothing was sent
+    public Pending begin(Request request, long deadlineNanos) throws IOException {
         HttpConnection open = connected(deadlineNanos);
         try {
-            HttpConnection.Response response =
-                    open.ask(
-                            request.method,
-                            request.path,
-                            request.headers,
-                            request.body.getBytes(StandardCharsets.UTF_8),
-                            deadlineNanos);
+            open.write(
+                    request.method,
+                    request.path,
+                    request.headers,
+                    request.body.getBytes(StandardCharsets.UTF_8),
+                    deadlineNanos);
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+        return untilNanos -> read(open, request, untilNanos);
+    }
+
+    private Response read(HttpConnection open, Request request, long deadlineNanos)
+            throws IOException {
+        try {
+            HttpConnection.Response response = open.response(request.method, deadlineNanos);
             byte[] body = response.readNBytes(MOST_BYTES);
             if (body.length == MOST_BYTES) {
                 throw new IOException("the response has 16 MiB or more");
@@ -51,6 +83,7 @@ public final class HttpSession implements AutoCloseable {
             return new Response(
                     response.status,
                     response.headers,
+                    response.setCookies,
                     new String(body, StandardCharsets.UTF_8),
                     response.isCloseDelimited());
         } catch (IOException e) {

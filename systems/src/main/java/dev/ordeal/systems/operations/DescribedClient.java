@@ -23,8 +23,15 @@ public final class DescribedClient implements Client {
     private final Address server;
     private final @Nullable Database database;
     private final HttpSession http;
+    private final @Nullable SessionClient session;
     private volatile @Nullable Connection sql;
     private int lastStatus;
+
+    /// One operation in progress.
+    ///
+    /// @param deadline for single calls; within a session each request has the whole timeout
+    private record Invocation(
+            Operation operation, Variables variables, Duration timeout, long deadline) {}
 
     /// Makes a client for operations by their names.
     ///
@@ -33,10 +40,26 @@ public final class DescribedClient implements Client {
             Map<String, DescribedOperation> operations,
             @Nullable Database database,
             Address server) {
+        this(operations, database, server, null, 0);
+    }
+
+    /// The same for a process of a run.
+    ///
+    /// @param sessions null: clients keep nothing, and there is no [Flow]
+    public DescribedClient(
+            Map<String, DescribedOperation> operations,
+            @Nullable Database database,
+            Address server,
+            @Nullable Sessions sessions,
+            long process) {
         this.operations = operations;
         this.database = database;
         this.server = server;
         this.http = new HttpSession(server);
+        this.session =
+                sessions == null
+                        ? null
+                        : new SessionClient(sessions, process, http, status -> lastStatus = status);
     }
 
     @Override
@@ -44,11 +67,12 @@ public final class DescribedClient implements Client {
         long deadline = System.nanoTime() + timeout.toNanos();
         DescribedOperation described = described(operation.f());
         lastStatus = 0;
-        Variables variables = new Variables(operation);
+        Invocation invocation =
+                new Invocation(operation, new Variables(operation), timeout, deadline);
         Completion completion =
                 described.isBuiltIn() && operation.f().equals(Operation.CAS)
-                        ? compareAndSet(operation, variables, deadline)
-                        : send(Objects.requireNonNull(described.call()), variables, deadline);
+                        ? compareAndSet(invocation)
+                        : send(Objects.requireNonNull(described.call()), invocation);
         return described.isBuiltIn()
                 ? BuiltIn.answer(operation, completion, described.hasResult())
                 : completion;
@@ -69,12 +93,12 @@ public final class DescribedClient implements Client {
     }
 
     /// A refusal tells the judge that the expected value was not there. So it counts only where the server has compared exactly that.
-    private Completion compareAndSet(Operation cas, Variables variables, long deadline)
-            throws IOException {
+    private Completion compareAndSet(Invocation invocation) throws IOException {
+        Operation cas = invocation.operation;
         DescribedOperation described = described(Operation.CAS);
         Call ifAbsent = described.ifAbsent();
         if (cas.expected() == null && ifAbsent != null) {
-            return send(ifAbsent, variables, deadline);
+            return send(ifAbsent, invocation);
         }
         Call call = Objects.requireNonNull(described.call());
         boolean byVersion = call.variables().contains(Variables.VERSION);
@@ -82,12 +106,11 @@ public final class DescribedClient implements Client {
             // An empty {expected} could mean "whatever is there" to the server.
             return new Completion.Failed("not sent: cas has no if_absent");
         }
-        Optional<Completion> early =
-                byVersion ? readVersion(cas, variables, deadline) : Optional.empty();
+        Optional<Completion> early = byVersion ? readVersion(invocation) : Optional.empty();
         if (early.isPresent()) {
             return early.get();
         }
-        Completion completion = send(call, variables, deadline);
+        Completion completion = send(call, invocation);
         return byVersion && completion instanceof Completion.Refused
                 ? new Completion.Failed("the version has changed")
                 : completion;
@@ -96,15 +119,13 @@ public final class DescribedClient implements Client {
     /// Reads the version of the expected value into the variables; that of an absent one is 0.
     ///
     /// @return the outcome of the compare-and-set, if it ends here
-    private Optional<Completion> readVersion(Operation cas, Variables variables, long deadline) {
+    private Optional<Completion> readVersion(Invocation invocation) {
+        Operation cas = invocation.operation;
+        Variables variables = invocation.variables;
         variables.put(Variables.VERSION, 0);
         Completion read;
         try {
-            read =
-                    send(
-                            Objects.requireNonNull(described(Operation.READ).call()),
-                            variables,
-                            deadline);
+            read = send(Objects.requireNonNull(described(Operation.READ).call()), invocation);
         } catch (IOException e) {
             return Optional.of(
                     new Completion.Failed("the version was not read: " + e.getMessage()));
@@ -119,12 +140,32 @@ public final class DescribedClient implements Client {
                 : Optional.of(new Completion.Refused(Completion.NO_VERSION));
     }
 
-    private Completion send(Call call, Variables variables, long deadline) throws IOException {
-        return switch (call) {
-            case HttpCall request ->
-                    request.send(http, variables, deadline, status -> lastStatus = status);
-            case SqlCall statements -> execute(statements, variables, deadline);
-        };
+    private Completion send(Call call, Invocation invocation) throws IOException {
+        Variables variables = invocation.variables;
+        if (session == null) {
+            return call instanceof SqlCall statements
+                    ? execute(statements, variables, invocation.deadline)
+                    : ((HttpCall) call)
+                            .send(
+                                    http,
+                                    variables,
+                                    invocation.deadline,
+                                    status -> lastStatus = status);
+        }
+        Operation operation = invocation.operation;
+        Duration timeout = invocation.timeout;
+        Optional<String> obstacle = session.prepare(operation, call, variables, timeout);
+        if (obstacle.isPresent()) {
+            return new Completion.Failed(obstacle.get());
+        }
+        return call instanceof SqlCall statements
+                ? execute(statements, variables, System.nanoTime() + timeout.toNanos())
+                : session.run(
+                        operation,
+                        described(operation.f()).isBuiltIn(),
+                        Flow.of(call),
+                        variables,
+                        timeout);
     }
 
     private Completion execute(SqlCall statements, Variables variables, long deadline)

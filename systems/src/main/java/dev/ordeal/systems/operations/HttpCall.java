@@ -10,22 +10,27 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// An operation as an HTTP request.
 ///
+/// @param credentials `USER:PASSWORD` for basic authentication; empty: none
 /// @param body a text, or JSON
 public record HttpCall(
         String method,
         String path,
         Map<String, String> headers,
+        String credentials,
         JsonNode body,
         Statuses statuses,
         Reading reading)
@@ -43,7 +48,25 @@ public record HttpCall(
 
     @Override
     public Set<String> variables() {
-        return new TreeSet<>(Variables.namesIn(path + " " + headers.values() + " " + body));
+        return new TreeSet<>(
+                Variables.namesIn(path + " " + headers.values() + " " + credentials + " " + body));
+    }
+
+    /// Whether its method promises to change nothing.
+    public boolean isSafe() {
+        return List.of("GET", "HEAD", "OPTIONS", "PROPFIND", "REPORT").contains(method);
+    }
+
+    /// The request as the description has it, without its query, which may have a password.
+    String title() {
+        return method + " " + path.split("\\?", 2)[0];
+    }
+
+    /// A field in the body of a form. Its placeholders are encoded when they are filled.
+    public static String formField(String name, String value) {
+        return Variables.encodeLiterals(name, HttpCall::inUrl)
+                + "="
+                + Variables.encodeLiterals(value, HttpCall::inUrl);
     }
 
     /// Sends the request. The version in the response goes into the variables.
@@ -56,22 +79,33 @@ public record HttpCall(
         } catch (ConnectException e) {
             return new Completion.Failed(String.valueOf(e.getMessage()));
         }
-        Optional<String> problem = whyUnreliable(response);
+        onStatus.accept(response.status());
+        Completion outcome = outcome(response, whole -> quoted(whole.status(), whole.body()));
+        if (outcome instanceof Completion.Ok && !statuses.meansAbsent(response)) {
+            readVersion(response, variables);
+        }
+        return outcome;
+    }
+
+    /// @param quote gives the text of a response for an error
+    Completion outcome(
+            HttpSession.Response response, Function<HttpSession.Response, String> quote) {
+        Supplier<String> quoted = () -> quote.apply(response);
+        Optional<String> problem = whyUnreliable(response, quoted);
         if (problem.isPresent()) {
             return new Completion.Unknown(problem.get());
         }
-        onStatus.accept(response.status());
         return switch (statuses.of(response).orElse(null)) {
-            case OK -> result(response, variables);
+            case OK -> result(response, quoted);
             case ABSENT -> Completion.saw(null);
             case REFUSED -> new Completion.Refused(Completion.NO_VERSION);
-            case FAIL -> new Completion.Failed(quoted(response));
-            case null -> new Completion.Unknown(quoted(response));
+            case FAIL -> new Completion.Failed(quoted.get());
+            case null -> new Completion.Unknown(quoted.get());
         };
     }
 
     /// Why the body cannot be trusted; empty if it can, or if the outcome does not depend on it.
-    private Optional<String> whyUnreliable(HttpSession.Response response) {
+    private Optional<String> whyUnreliable(HttpSession.Response response, Supplier<String> quoted) {
         boolean decidesOutcome = statuses.dependsOnMissingText(response);
         if (!decidesOutcome && !statuses.of(response).equals(Optional.of(Statuses.Meaning.OK))) {
             return Optional.empty();
@@ -88,8 +122,7 @@ public record HttpCall(
                         && !isCompleteJson(response.body());
         return mayBeCutOff
                 ? Optional.of(
-                        "the response has no Content-Length, and may be cut off: "
-                                + quoted(response))
+                        "the response has no Content-Length, and may be cut off: " + quoted.get())
                 : Optional.empty();
     }
 
@@ -101,9 +134,14 @@ public record HttpCall(
         }
     }
 
-    private HttpSession.Request request(Variables variables) {
+    HttpSession.Request request(Variables variables) {
         Map<String, String> filled = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.forEach((name, text) -> filled.put(name, variables.fill(text, HttpCall::inHeader)));
+        if (!credentials.isEmpty()) {
+            filled.put(
+                    "Authorization",
+                    "Basic " + JsonApi.base64(variables.fill(credentials, Variables::text)));
+        }
         filled.putIfAbsent("Accept-Encoding", "identity");
         if (!body.isTextual() || BEGINS_AS_JSON.matcher(body.asText()).lookingAt()) {
             filled.putIfAbsent(CONTENT_TYPE, "application/json");
@@ -143,20 +181,23 @@ public record HttpCall(
         return value instanceof String ? json.substring(1, json.length() - 1) : json;
     }
 
-    private Completion result(HttpSession.Response response, Variables variables) {
-        JsonNode json = parsed(response.body());
+    void readVersion(HttpSession.Response response, Variables variables) {
         if (!reading.version.isEmpty()) {
             variables.put(
                     Variables.VERSION,
                     reading.version.startsWith("/")
-                            ? Variables.JSON.convertValue(json.at(reading.version), Object.class)
+                            ? Variables.JSON.convertValue(
+                                    parsed(response.body()).at(reading.version), Object.class)
                             : response.headers().get(reading.version));
         }
-        JsonNode result = json.at(reading.result);
+    }
+
+    private Completion result(HttpSession.Response response, Supplier<String> quoted) {
+        JsonNode result = parsed(response.body()).at(reading.result);
         if (result.isMissingNode()) {
             return reading.result.isEmpty()
                     ? Completion.done()
-                    : new Completion.Unknown("no " + reading.result + " in " + quoted(response));
+                    : new Completion.Unknown("no " + reading.result + " in " + quoted.get());
         }
         return Completion.saw(
                 reading.isBase64 && result.isTextual()
@@ -165,7 +206,7 @@ public record HttpCall(
     }
 
     /// A body that is no JSON is a text, and an empty one is missing.
-    private static JsonNode parsed(String body) {
+    static JsonNode parsed(String body) {
         try {
             return Variables.JSON.readTree(body);
         } catch (JsonProcessingException e) {
@@ -173,11 +214,8 @@ public record HttpCall(
         }
     }
 
-    private static String quoted(HttpSession.Response response) {
-        String text =
-                ("HTTP " + response.status() + " " + response.body())
-                        .replaceAll("\\s+", " ")
-                        .strip();
+    static String quoted(int status, String body) {
+        String text = ("HTTP " + status + " " + body).replaceAll("\\s+", " ").strip();
         return text.length() > MOST_QUOTED ? text.substring(0, MOST_QUOTED) + "…" : text;
     }
 }

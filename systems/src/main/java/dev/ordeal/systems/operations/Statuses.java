@@ -21,7 +21,7 @@ public record Statuses(List<Rule> rules) {
     /// The meaning of some responses.
     ///
     /// @param status `404` or `4xx`
-    /// @param text that the body contains, whatever its white space
+    /// @param text that the body contains, whatever its white space; or a path that the `Location` of a redirect contains
     public record Rule(String status, String text, Meaning meaning) {
         /// Reads `409`, `4xx` or `200 false`; empty if it is none of these.
         public static Optional<Rule> parse(String typed, Meaning meaning) {
@@ -35,9 +35,17 @@ public record Statuses(List<Rule> rules) {
             return Integer.toString(code).startsWith(status.replace("x", ""));
         }
 
-        private boolean matches(HttpSession.Response response) {
+        boolean matches(HttpSession.Response response) {
             return hasStatus(response.status())
-                    && (text.isEmpty() || compact(response.body()).contains(text));
+                    && (text.isEmpty()
+                            || compact(response.body()).contains(text)
+                            || redirectsToText(response));
+        }
+
+        private boolean redirectsToText(HttpSession.Response response) {
+            return status.startsWith("3")
+                    && text.startsWith("/")
+                    && response.headers().getOrDefault("Location", "").contains(text);
         }
 
         private int precedence() {
@@ -60,6 +68,16 @@ public record Statuses(List<Rule> rules) {
                         .filter(rule -> !rule.text.isEmpty() && rule.hasStatus(response.status()))
                         .toList();
         return !byText.isEmpty() && byText.stream().noneMatch(rule -> rule.matches(response));
+    }
+
+    boolean meansAbsent(HttpSession.Response response) {
+        return of(response).equals(Optional.of(Meaning.ABSENT));
+    }
+
+    /// Whether exactly these responses are listed as done or refused.
+    boolean listsAsAnswer(Rule other) {
+        return rules.stream()
+                .anyMatch(rule -> rule.meaning != Meaning.FAIL && rule.hasSameResponses(other));
     }
 
     Optional<Meaning> of(HttpSession.Response response) {

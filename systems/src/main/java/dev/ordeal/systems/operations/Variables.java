@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// The values of an operation, and the placeholders that stand for them: `{key}`, `{value:number}`, `{value:base64}`. Other braces are text, so that JSON
 /// needs no escapes; `{{name}}` is the text `{name}`.
 public final class Variables {
+    public static final String CLIENT = "client";
     public static final String EXPECTED = "expected";
     public static final String VERSION = "version";
 
@@ -71,11 +73,31 @@ public final class Variables {
                 .toList();
     }
 
+    /// Encodes the text around the placeholders, and leaves these as they are.
+    static String encodeLiterals(String text, UnaryOperator<String> encoding) {
+        StringBuilder encoded = new StringBuilder();
+        int end = 0;
+        for (MatchResult found : PLACEHOLDER.matcher(text).results().toList()) {
+            encoded.append(encoding.apply(text.substring(end, found.start())));
+            encoded.append(
+                    found.group("name") == null
+                            ? encoding.apply(found.group("plain"))
+                            : found.group());
+            end = found.end();
+        }
+        return encoded + encoding.apply(text.substring(end));
+    }
+
     /// Adds something from an answer. It does not replace a value of the operation: tables often have the columns `key` and `value`.
     void put(String name, @Nullable Object value) {
         if (!ofOperation.contains(name)) {
             values.put(name, value);
         }
+    }
+
+    /// Whether there is such a variable, even if its value is absent.
+    boolean knows(String name) {
+        return values.containsKey(name);
     }
 
     boolean has(String name) {

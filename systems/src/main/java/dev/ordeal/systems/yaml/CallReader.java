@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.systems.operations.BuiltIn;
@@ -9,18 +10,28 @@ import dev.ordeal.systems.operations.SqlCall;
 import dev.ordeal.systems.operations.Statuses;
 import dev.ordeal.systems.operations.Variables;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Reads the request or the statements of one operation.
 ///
 /// @param workloads the claimed ones that have an operation of this name
 /// @param variables the placeholders that it may have
-record CallReader(String name, Set<String> workloads, List<String> variables) {
+/// @param common the headers under `http`
+record CallReader(
+        String name,
+        Set<String> workloads,
+        List<String> variables,
+        RequestHeaders common,
+        StepReader steps) {
     private static final Pattern REQUEST = Pattern.compile("([A-Za-z]+) +(/[!-~]*)");
     private static final Pattern ENDS_TRANSACTION =
             Pattern.compile(
@@ -30,12 +41,29 @@ record CallReader(String name, Set<String> workloads, List<String> variables) {
     /// Not 202, with which a server only promises to try.
     private static final List<String> USUALLY_OK = List.of("200", "201", "204");
 
+    private static final RequestHeaders FORM =
+            new RequestHeaders(Map.of("Content-Type", "application/x-www-form-urlencoded"), "");
+
     private enum Encoding {
         BASE64
     }
 
-    /// Empty if it has neither `http` nor `sql`.
+    /// The reader for a later step.
+    CallReader with(Set<String> kept) {
+        return new CallReader(
+                name,
+                workloads,
+                Stream.concat(variables.stream(), kept.stream()).distinct().toList(),
+                common,
+                steps);
+    }
+
+    /// Empty if it has none of `steps`, `http` and `sql`.
     Optional<Call> read(Section operation) {
+        List<Section> sections = operation.sections("steps");
+        if (operation.has("steps")) {
+            return Optional.of(steps.flow(operation, sections, this));
+        }
         Optional<String> request = operation.optionalText("http");
         List<String> statements = operation.oneOrMore("sql");
         if (request.isEmpty() && statements.isEmpty()) {
@@ -43,21 +71,44 @@ record CallReader(String name, Set<String> workloads, List<String> variables) {
         }
         if (request.isPresent()) {
             operation.refuse("sql", "an operation has http or sql: leave one of them out");
+            return Optional.of(steps.single(operation, http(operation, request.get())));
         }
-        Call call =
-                request.isPresent() ? http(operation, request.get()) : sql(operation, statements);
-        call.variables().stream()
-                .filter(used -> !variables.contains(used))
-                .forEach(used ->
-                        operation.problem(
-                                request.isPresent() ? "http" : "sql",
-                                "%s has no placeholder {%s}: choose from {%s}; the text itself is written {{%s}}"
-                                        .formatted(
-                                                name, used, String.join("}, {", variables), used)));
+        SqlCall call = sql(operation, statements);
+        whyUnknown(call.variables(), name, variables)
+                .ifPresent(why -> operation.problem("sql", why));
         return Optional.of(call);
     }
 
-    private HttpCall http(Section operation, String request) {
+    /// Adds a problem for each part of a request that has an unknown placeholder.
+    static void requireKnown(Section request, String name, Collection<String> variables) {
+        Stream.of("http", "headers", "basic_auth", "body", "form")
+                .filter(request::has)
+                .forEach(key ->
+                        whyUnknown(
+                                        Variables.namesIn(
+                                                request.json(key).orElseThrow().toString()),
+                                        name,
+                                        variables)
+                                .ifPresent(why -> request.problem(key, why)));
+    }
+
+    private static Optional<String> whyUnknown(
+            Collection<String> used, String name, Collection<String> variables) {
+        List<String> unknown =
+                used.stream().filter(variable -> !variables.contains(variable)).distinct().toList();
+        if (unknown.isEmpty()) {
+            return Optional.empty();
+        }
+        String advice =
+                name.equals(Operations.SETUP)
+                        ? "it runs before any log-in, and has only what its steps keep; for each key, use another name and  at: start"
+                        : "choose from {" + String.join("}, {", variables) + "}";
+        return Optional.of(
+                "%s has no placeholder {%s}: %s; the text itself is written {{%s}}"
+                        .formatted(name, String.join("}, {", unknown), advice, unknown.getFirst()));
+    }
+
+    HttpCall http(Section operation, String request) {
         Matcher words = REQUEST.matcher(request.strip());
         boolean isRight = words.matches();
         if (!isRight) {
@@ -66,43 +117,61 @@ record CallReader(String name, Set<String> workloads, List<String> variables) {
                     "http is a method and a path, without host and spaces, such as \"POST /orders/{key}\"; not \"%s\""
                             .formatted(request));
         }
+        RequestHeaders headers =
+                common.limitedTo(variables).overriddenBy(RequestHeaders.read(operation));
+        JsonNode body = operation.json("body").orElse(TextNode.valueOf(""));
+        Map<String, List<String>> form = operation.map("form", Section::oneOrMore);
+        if (operation.has("form")) {
+            operation.refuse("body", "a request has body or form: leave one of them out");
+            headers = headers.overriddenBy(FORM);
+            body = TextNode.valueOf(encoded(form));
+        }
+        requireKnown(operation, name, variables);
         return new HttpCall(
                 isRight ? words.group(1).toUpperCase(Locale.ROOT) : "",
                 isRight ? words.group(2) : "",
-                operation.map("headers", CallReader::header),
-                operation.json("body").orElse(TextNode.valueOf("")),
+                headers.byName(),
+                headers.credentials(),
+                body,
                 statuses(operation),
                 reading(operation));
     }
 
-    static String header(Section headers, String name) {
-        String value = headers.text(name);
-        if (!name.matches("[\\w.-]+") || value.chars().anyMatch(Character::isISOControl)) {
-            headers.problem(
-                    name,
-                    "a header has a name of letters, digits and dashes, and a value of one line");
-        } else if (name.matches("(?i)content-length|transfer-encoding")) {
-            headers.problem(name, name + " follows from the body: leave it out");
+    private static String encoded(Map<String, List<String>> form) {
+        return form.entrySet().stream()
+                .flatMap(field ->
+                        field.getValue().stream()
+                                .map(value -> HttpCall.formField(field.getKey(), value)))
+                .collect(Collectors.joining("&"));
+    }
+
+    static List<Statuses.Rule> rules(Section section, String key, Statuses.Meaning meaning) {
+        List<Statuses.Rule> rules = new ArrayList<>();
+        for (String typed : section.oneOrMore(key)) {
+            Statuses.Rule.parse(typed, meaning)
+                    .ifPresentOrElse(
+                            rules::add,
+                            () ->
+                                    section.problem(
+                                            key,
+                                            "%s has statuses such as 409, 4xx, or 200 false with a text of the body; not \"%s\""
+                                                    .formatted(key, typed)));
         }
-        return value;
+        return rules;
     }
 
     private Statuses statuses(Section operation) {
         List<Statuses.Rule> rules = new ArrayList<>();
         for (Statuses.Meaning meaning : Statuses.Meaning.values()) {
             String key = meaning.name().toLowerCase(Locale.ROOT);
-            for (String typed : operation.oneOrMore(key)) {
-                Optional<Statuses.Rule> rule = Statuses.Rule.parse(typed, meaning);
-                if (rule.isEmpty()) {
+            for (Statuses.Rule rule : rules(operation, key, meaning)) {
+                if (rules.stream().anyMatch(rule::hasSameResponses)) {
                     operation.problem(
                             key,
-                            "%s has statuses such as 409, 4xx, or 200 false with a text of the body; not \"%s\""
-                                    .formatted(key, typed));
-                } else if (rules.stream().anyMatch(rule.get()::hasSameResponses)) {
-                    operation.problem(
-                            key, "the status %s is listed twice: leave one out".formatted(typed));
+                            "the status %s is listed twice: leave one out"
+                                    .formatted((rule.status() + " " + rule.text()).strip()));
                 }
-                rule.ifPresent(rules::add);
+                rules.add(rule);
             }
         }
         if (!operation.has("ok")) {

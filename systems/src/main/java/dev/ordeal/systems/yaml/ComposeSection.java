@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The key `compose` of a description.
 ///
@@ -21,7 +22,8 @@ record ComposeSection(
         List<Path> images,
         List<String> without,
         Map<String, List<String>> writable) {
-    static ComposeSection read(Section compose, Path here) {
+    static ComposeSection read(Section description, Path here) {
+        Section compose = description.section("compose").orElseThrow();
         List<Path> files =
                 compose.isList("file")
                         ? compose.texts("file").stream()
@@ -29,7 +31,12 @@ record ComposeSection(
                                 .toList()
                         : ProjectFiles.around(
                                 here.resolve(compose.text("file")).normalize(), System.getenv());
-        List<String> nodes = compose.texts("nodes");
+        Optional<HttpTarget> target = HttpTarget.read(description);
+        List<String> nodes =
+                compose.optionalTexts("nodes")
+                        .or(() -> target.map(to -> List.of(to.service())))
+                        .orElseGet(() -> compose.texts("nodes"));
+        target.ifPresent(to -> to.requireAmong(nodes));
         for (Path file : files) {
             if (compose.has("file") && !Files.isRegularFile(file)) {
                 compose.problem("file", "compose.file: there is no file " + file + ": correct it");

@@ -54,11 +54,11 @@ public final class ComposedServices {
     }
 
     private void check(Section keys) {
-        List<String> names = withNodes().map(service -> service.name).toList();
+        List<String> names = names();
         String missing =
                 "compose.%s: there is no service \"%s\"; choose from " + String.join(", ", names);
         section.nodes().stream()
-                .filter(name -> !names.contains(name))
+                .filter(name -> keys.has("nodes") && !names.contains(name))
                 .forEach(name -> keys.problem("nodes", missing.formatted("nodes", name)));
         section.without().stream()
                 .filter(name -> !file.mentions(name))
@@ -81,6 +81,10 @@ public final class ComposedServices {
                     "the services have %s nodes together, and %s are possible: leave some out with compose.without"
                             .formatted(nodes, Services.MOST_NODES));
         }
+    }
+
+    List<String> names() {
+        return withNodes().map(service -> service.name).toList();
     }
 
     private Stream<ComposeService> withNodes() {

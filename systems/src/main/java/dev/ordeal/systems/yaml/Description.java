@@ -78,7 +78,7 @@ final class Description {
                         new Description(
                                 keys,
                                 file,
-                                ComposeSection.read(keys.section("compose").orElseThrow(), here),
+                                ComposeSection.read(keys, here),
                                 commands.settings.values()));
     }
 
@@ -90,7 +90,7 @@ final class Description {
         oneOf("attach", "compose");
         oneOf("client_of", "client");
         here = Objects.requireNonNull(file.toAbsolutePath().normalize().getParent());
-        name = all.text("name");
+        name = all.optionalText("name").orElseGet(() -> nameOf(here));
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
             all.problem(
                     "name",
@@ -101,8 +101,9 @@ final class Description {
         commands = new UserCommands(here, Settings.read(all, chosen));
         composed = compose == null ? null : new ComposedServices(compose);
         if (composed != null) {
-            ServiceReader reader = new ServiceReader(all, "", commands);
+            ServiceReader reader = new ServiceReader(all, all, "", commands);
             attached = null;
+            HttpTarget.read(all).ifPresent(target -> target.requireAmong(composed.names()));
             services = composed.describe(reader.ports, reader.ready());
             links = LinkRouting.NONE;
             leaders = reader.leaders().orElse(null);
@@ -117,7 +118,7 @@ final class Description {
             led = List.of(named.led);
             chores = named.chores;
         } else {
-            ServiceReader reader = new ServiceReader(all, "", commands);
+            ServiceReader reader = new ServiceReader(all, all, "", commands);
             attached = foreignNodes(reader.ports).orElse(null);
             int count = attached == null ? startedNodes() : attached.count();
             LaunchTemplate launch = reader.launch(Map.of());
@@ -143,6 +144,15 @@ final class Description {
         inherit = inherit();
         promises = Promises.read(all, this::mayBeService);
         all.nothingElse();
+    }
+
+    /// The default name is that of the directory, as for a compose project.
+    private static String nameOf(Path directory) {
+        String name =
+                Objects.toString(directory.getFileName(), "")
+                        .replaceAll("[^A-Za-z0-9._-]+", "-")
+                        .replaceFirst("^[._-]+", "");
+        return name.isEmpty() ? "application" : name;
     }
 
     /// Files from before this key inherit all. None of them ran images.
@@ -193,7 +203,7 @@ final class Description {
                                 all.section("compose")
                                         .map(section ->
                                                 new ComposedNodes(
-                                                        ComposeSection.read(section, here),
+                                                        ComposeSection.read(all, here),
                                                         here,
                                                         ports)));
         if (foreign.isPresent()) {

@@ -54,9 +54,12 @@ final class NamedServices {
         Section services = file.section("services").orElseThrow();
         services.keys().forEach(name -> read(services, name));
         all.forEach(this::checkOrder);
-        if (all.stream()
-                .flatMap(it -> it.ports().stream())
-                .noneMatch(port -> port.name().equals(TestedSystem.CLIENT))) {
+        Optional<HttpTarget> target = HttpTarget.read(file);
+        target.ifPresent(to -> to.requireAmong(services.keys()));
+        if (target.isEmpty()
+                && all.stream()
+                        .flatMap(it -> it.ports().stream())
+                        .noneMatch(port -> port.name().equals(TestedSystem.CLIENT))) {
             file.problem(
                     "services",
                     "no service has a port named client: give the one that clients call  ports: {client: 8000}");
@@ -73,7 +76,7 @@ final class NamedServices {
     private void read(Section services, String name) {
         Section service = services.section(name).orElseThrow();
         sections.put(name, service);
-        ServiceReader reader = new ServiceReader(service, name, commands);
+        ServiceReader reader = new ServiceReader(file, service, name, commands);
         service.require("start");
         all.add(
                 new ServiceDescription(

@@ -9,11 +9,14 @@ import dev.ordeal.systems.operations.BuiltIn;
 import dev.ordeal.systems.operations.Call;
 import dev.ordeal.systems.operations.Database;
 import dev.ordeal.systems.operations.DescribedOperation;
-import dev.ordeal.systems.operations.HttpCall;
+import dev.ordeal.systems.operations.Flow;
+import dev.ordeal.systems.operations.SessionRules;
 import dev.ordeal.systems.operations.SqlCall;
 import dev.ordeal.systems.operations.Variables;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The keys `operations` and `database`.
@@ -33,13 +37,15 @@ final class Operations {
 
     private enum At {
         START,
-        END
+        END,
+        SESSION
     }
 
     private final Section file;
     private final Set<String> claimed;
     private final List<String> clientServices;
     private final boolean hasClient;
+    private final SessionReader sessions;
     private final List<OwnLoad.Kind> first = new ArrayList<>();
     private final List<OwnLoad.Kind> load = new ArrayList<>();
     private final List<OwnLoad.Kind> last = new ArrayList<>();
@@ -54,6 +60,7 @@ final class Operations {
         this.claimed = claimed;
         this.clientServices = clientServices;
         hasClient = file.has("client") || file.has("client_of");
+        sessions = new SessionReader(file);
         byName = file.map("operations", this::operation);
         database = file.section("database").map(Operations::database).orElse(null);
         if (byName.values().stream()
@@ -61,9 +68,29 @@ final class Operations {
             file.require("database");
         }
         requireServiceOfMixedCalls();
+        creatingKeys().stream()
+                .filter(kind -> !claimed.isEmpty())
+                .forEach(this::requireFitForBuiltIn);
         boolean isOnlyWorkload = file.has("operations") && claimed.isEmpty() && !file.has("tests");
-        if (load.isEmpty() && (isOnlyWorkload || !first.isEmpty() || !last.isEmpty())) {
+        if (load.isEmpty()
+                && (isOnlyWorkload || (!first.isEmpty() && claimed.isEmpty()) || !last.isEmpty())) {
             file.problem("operations", "no operation belongs to the load: give one  weight: 1");
+        }
+    }
+
+    /// Keys are created by the client of `setup`, which draws nothing.
+    private void requireFitForBuiltIn(OwnLoad.Kind start) {
+        DescribedOperation described = Objects.requireNonNull(byName.get(start.name()));
+        String service = byName.getOrDefault(SETUP, described).service();
+        if (described.call() == null
+                || !start.values().isEmpty()
+                || !(service.isEmpty() || service.equals(described.service()))) {
+            file.section("operations")
+                    .orElseThrow()
+                    .problem(
+                            start.name(),
+                            "%s creates the keys of a claimed workload, so it needs http, steps or sql, no values, and the same service as setup"
+                                    .formatted(start.name()));
         }
     }
 
@@ -73,7 +100,7 @@ final class Operations {
                 byName.values().stream()
                         .map(DescribedOperation::call)
                         .filter(Objects::nonNull)
-                        .map(Object::getClass)
+                        .map(SqlCall.class::isInstance)
                         .distinct()
                         .count();
         if (protocols > 1 && byName.values().stream().anyMatch(it -> it.service().isEmpty())) {
@@ -86,6 +113,37 @@ final class Operations {
         return load.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new OwnLoad(first, load, last, settle, null));
+    }
+
+    /// Reads a further request or query, which can use what the operations keep.
+    CallReader reader(String name, Collection<String> moreVariables) {
+        return sessions.reader(
+                name,
+                Set.of(),
+                Stream.concat(Stream.of("key", OwnLoad.VALUE), moreVariables.stream()).toList());
+    }
+
+    /// The names of the kept values that an operation has in the history.
+    Set<String> kept(String operation) {
+        return sessions.kept(operation);
+    }
+
+    Optional<SessionRules> sessionRules() {
+        return sessions.rules(byName);
+    }
+
+    /// The operations that create each key of a built-in workload. Those of the start do, unless they serve only the description's own load.
+    List<OwnLoad.Kind> creatingKeys() {
+        boolean areNeeded =
+                load.isEmpty()
+                        || byName.entrySet().stream()
+                                .filter(entry -> entry.getValue().isBuiltIn())
+                                .map(Map.Entry::getKey)
+                                .anyMatch(name ->
+                                        !Collections.disjoint(
+                                                call(name).map(Call::variables).orElse(Set.of()),
+                                                sessions.keyValues(name)));
+        return areNeeded ? first : List.of();
     }
 
     /// The call of an operation; empty if a client program has to carry it out.
@@ -129,7 +187,12 @@ final class Operations {
         List<String> variables = new ArrayList<>(List.of("key", OwnLoad.VALUE));
         variables.addAll(
                 workloads.isEmpty() ? values.keySet() : BuiltIn.variables(name, workloads));
-        CallReader reader = new CallReader(name, workloads, variables);
+        values.forEach((field, drawn) -> {
+            if (drawn instanceof OwnLoad.Drawn.OtherKey) {
+                sessions.keyValues(name).forEach(kept -> variables.add(field + "_" + kept));
+            }
+        });
+        CallReader reader = sessions.reader(name, workloads, variables);
         Call call = reader.read(operation).orElse(null);
         Call ifAbsent = null;
         if (!workloads.isEmpty()) {
@@ -145,12 +208,8 @@ final class Operations {
                             : null;
         } else if (!name.equals(SETUP)) {
             plan(operation, name, call, values);
-        } else if (call != null && !call.variables().isEmpty()) {
-            all.problem(
-                    name,
-                    "setup has no key and no value: for each key, use another name and  at: start");
         }
-        String service = service(operation);
+        String service = service(operation, call);
         operation.nothingElse();
         if (!name.matches("[A-Za-z][\\w-]*") || (call == null && name.equals("close"))) {
             all.problem(
@@ -164,14 +223,19 @@ final class Operations {
                             .formatted(name));
         }
         return new DescribedOperation(
-                call, ifAbsent, service, !workloads.isEmpty(), operation.has("result"));
+                call,
+                ifAbsent,
+                service,
+                !workloads.isEmpty(),
+                operation.has("result") || Flow.of(call).selectsResult());
     }
 
     /// Checks that a compare-and-set has its condition, and reads its `if_absent`.
     private static @Nullable Call cas(Section all, Section cas, Call call, CallReader reader) {
-        String key = call instanceof HttpCall ? "http" : "sql";
+        String key = Stream.of("steps", "http", "sql").filter(cas::has).findFirst().orElseThrow();
         if (call.variables().contains(Variables.VERSION)) {
-            if (all.section(Operation.READ).filter(read -> read.has("version")).isEmpty()) {
+            if (all.section(Operation.READ).map(StepReader::sections).orElse(List.of()).stream()
+                    .noneMatch(step -> step.has("version"))) {
                 cas.problem(
                         key,
                         "{version} comes from read: add  version: /POINTER  or  version: ETag  there");
@@ -194,8 +258,23 @@ final class Operations {
             @Nullable Call call,
             Map<String, OwnLoad.Drawn> values) {
         Optional<At> at = operation.choice("at", At.class);
+        if (sessions.isLogin(name)) {
+            List.of("weight", "values", "service")
+                    .forEach(key ->
+                            operation.refuse(
+                                    key,
+                                    "each client logs in at its own node, when it needs to: leave out "
+                                            + key));
+            if (!operation.has("http") && !operation.has("steps")) {
+                operation.problem("at", "at: session needs http or steps");
+            }
+            return;
+        }
         int weight = operation.number("weight", 0, 1_000_000).orElse(at.isPresent() ? 0 : 1);
-        boolean takesValue = call == null ? weight > 0 : call.variables().contains(OwnLoad.VALUE);
+        boolean takesValue =
+                call == null
+                        ? weight > 0
+                        : call.variables().contains(OwnLoad.VALUE) || Flow.of(call).sendsTwice();
         OwnLoad.Kind kind = new OwnLoad.Kind(name, weight, takesValue, values);
         at.ifPresent(when -> (when == At.START ? first : last).add(kind));
         if (weight > 0) {
@@ -203,14 +282,17 @@ final class Operations {
         }
     }
 
-    private String service(Section operation) {
+    private String service(Section operation, @Nullable Call call) {
         Optional<String> service = operation.optionalText("service");
         if (service.isPresent() && !clientServices.contains(service.get())) {
             operation.problem(
                     "service",
                     "there is no service \"%s\" with a client port".formatted(service.get()));
         }
-        return service.orElse("");
+        boolean isHttp = !Flow.of(call).steps().isEmpty();
+        return service.or(() ->
+                        HttpTarget.read(file).filter(target -> isHttp).map(HttpTarget::service))
+                .orElse("");
     }
 
     private static OwnLoad.Drawn drawn(Section values, String name) {

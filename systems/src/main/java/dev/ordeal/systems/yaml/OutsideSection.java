@@ -119,7 +119,7 @@ final class OutsideSection {
         AnswerTemplate answer =
                 new AnswerTemplate(
                         route.number("status", 200, 599).orElse(200),
-                        route.map("headers", CallReader::header),
+                        route.map("headers", RequestHeaders::header),
                         route.json("answer").orElseGet(JsonNodeFactory.instance::objectNode));
         List<String> known = new ArrayList<>(AnswerTemplate.GENERATED);
         known.addAll(StubRoute.placeholders(path));

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.operations.DescribedClient;
+import dev.ordeal.systems.operations.Sessions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +29,8 @@ final class RoutingClient implements Client {
     RoutingClient(
             Description description,
             Placement node,
+            long process,
+            @Nullable Sessions sessions,
             @Nullable Client coded,
             AtomicLong turnedAway) {
         this.turnedAway = turnedAway;
@@ -38,16 +41,19 @@ final class RoutingClient implements Client {
                 new DescribedClient(
                         description.load.operations.byName,
                         description.load.operations.database,
-                        node.address(TestedSystem.CLIENT));
+                        node.address(TestedSystem.CLIENT),
+                        sessions,
+                        process);
     }
 
-    /// Carries out the described `setup`.
+    /// Carries out `setup`, or an operation that creates a key.
     ///
     /// @throws IOException if it has not succeeded
-    void setUp() throws Exception {
-        switch (described.invoke(new Operation(Operations.SETUP, null, null), SETUP_WAIT)) {
-            case Completion.Failed(String why) -> throw new IOException("setup: " + why);
-            case Completion.Unknown(String why) -> throw new IOException("setup: " + why);
+    void setUp(Operation operation) throws Exception {
+        switch (described.invoke(operation, SETUP_WAIT)) {
+            case Completion.Failed(String why) -> throw new IOException(operation.f() + ": " + why);
+            case Completion.Unknown(String why) ->
+                    throw new IOException(operation.f() + ": " + why);
             case Completion.Ok done -> {}
             case Completion.Refused doneBefore -> {}
         }

@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,6 +39,15 @@ public final class Section {
             values: {amount: 1..5, colour: [red, blue], to: key}
             if_absent: {http: "POST /keys/{key}"}
             sql: ["update stock set sold = sold + 1 where id = {key}"]
+            steps: [{http: POST /orders, keep: {id: /id}}, {http: "POST /orders/{id}/pay"}]
+            step: {http: POST /orders}
+            step.http: POST /orders
+            keep: {token: /token}
+            form: {user: "u{client}", password: secret}
+            basic_auth: {user: admin, password: secret}
+            basic_auth.user: admin
+            http: {to: "api:8000", headers: {Authorization: "Bearer {token}"}}
+            expired: [401, 302 /login]
             ok: [200, 201]
             absent: [404]
             refused: [409]
@@ -146,6 +156,8 @@ public final class Section {
         String known =
                 path.replaceFirst("^attach\\.nodes\\.n\\d+", "attach.nodes.n1")
                         .replaceFirst("^(services|operations)\\.[^.]+\\.", "")
+                        .replaceFirst("^steps\\.\\d+", "step")
+                        .replaceFirst("^(step|http)\\.(?!http$)", "")
                         .replaceFirst("^operations\\..+", "operations.order")
                         .replaceFirst("^services\\..+", "services.api")
                         .replaceFirst("^outside\\..+", "outside")
@@ -157,7 +169,8 @@ public final class Section {
                 .filter(line -> line.startsWith(known + ": "))
                 .findFirst()
                 .orElse(known + ": [sh, my-script.sh, \"{id}\"]")
-                .substring(known.lastIndexOf('.') + 1);
+                .substring(known.lastIndexOf('.') + 1)
+                .replaceFirst("^step:", "-");
     }
 
     public boolean has(String key) {
@@ -323,6 +336,36 @@ public final class Section {
 
     public Optional<Section> section(String key) {
         return get(key).map(value -> new Section(file, value, path(key)));
+    }
+
+    /// Reads a list of maps, which messages number from 1; empty if it is missing.
+    List<Section> sections(String key) {
+        List<Section> sections = new ArrayList<>();
+        Node value = get(key).orElse(null);
+        if (value instanceof SequenceNode list && !list.getValue().isEmpty()) {
+            list.getValue()
+                    .forEach(element ->
+                            sections.add(
+                                    new Section(
+                                            file,
+                                            element,
+                                            path(key) + "." + (sections.size() + 1))));
+        } else if (value != null) {
+            problem(
+                    key,
+                    "%s must be a list of maps, not %s: write  %s"
+                            .formatted(path(key), kind(value), example(path(key))));
+        }
+        return sections;
+    }
+
+    Optional<Boolean> flag(String key) {
+        return choice(key, Flag.class).map(Flag.TRUE::equals);
+    }
+
+    private enum Flag {
+        TRUE,
+        FALSE
     }
 
     /// Reads a map whose keys are free; empty if it is missing.

@@ -36,12 +36,18 @@ final class ServiceReader {
     private final List<String> portNames;
 
     /// @param name empty for a file without `services`
-    ServiceReader(Section service, String name, UserCommands commands) {
+    ServiceReader(Section file, Section service, String name, UserCommands commands) {
         this.service = service;
         this.name = name;
         this.commands = commands;
         here = commands.here;
-        ports = !name.isEmpty() && service.isList("ports") ? unnamedPorts() : ports();
+        Optional<HttpTarget> target =
+                HttpTarget.read(file).filter(to -> name.isEmpty() || name.equals(to.service()));
+        List<Port> typed =
+                !name.isEmpty() && service.isList("ports")
+                        ? unnamedPorts()
+                        : ports(name.isEmpty() && target.isEmpty());
+        ports = target.map(to -> to.addTo(typed)).orElse(typed);
         // Where the client port is missing, that is the mistake, and not each use of it.
         Stream<String> required = name.isEmpty() ? Stream.of(TestedSystem.CLIENT) : Stream.empty();
         portNames = Stream.concat(ports.stream().map(Port::name), required).distinct().toList();
@@ -141,13 +147,13 @@ final class ServiceReader {
                 .toList();
     }
 
-    private List<Port> ports() {
+    private List<Port> ports(boolean needsClient) {
         Map<String, Integer> numbers =
                 service.map("ports", (map, port) -> map.number(port, 1, 65_535).orElse(1));
-        if (name.isEmpty()) {
+        if (needsClient) {
             service.require("ports");
         }
-        if (name.isEmpty() && service.has("ports") && !numbers.containsKey(TestedSystem.CLIENT)) {
+        if (needsClient && service.has("ports") && !numbers.containsKey(TestedSystem.CLIENT)) {
             service.problem(
                     "ports",
                     "ports has no client: add the port that clients connect to,  client: 8000");

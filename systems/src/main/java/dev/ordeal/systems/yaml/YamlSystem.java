@@ -2,12 +2,14 @@ package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
+import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.jvm.ProgramWithStreams;
 import dev.ordeal.nemesis.jvm.Variables;
 import dev.ordeal.nemesis.outside.OutsideServices;
 import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.CheckProgram;
+import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Explorable;
@@ -29,10 +31,12 @@ import dev.ordeal.systems.DescribedSystem;
 import dev.ordeal.systems.fetch.Commands;
 import dev.ordeal.systems.operations.Database;
 import dev.ordeal.systems.operations.DescribedOperation;
+import dev.ordeal.systems.operations.Sessions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +44,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 /// A system that a [file][Description] describes.
 class YamlSystem extends DescribedSystem
         implements RunsCommands,
+                ClientSessions,
                 HttpStatuses,
                 ContainerImage,
                 Explorable,
@@ -58,6 +65,14 @@ class YamlSystem extends DescribedSystem
     private @Nullable ClientProgram program;
     private volatile boolean setsUp;
 
+    /// Null: clients keep nothing between operations.
+    private @Nullable Sessions sessions;
+
+    /// What [#prepare] has yet to do for the keys of a built-in workload.
+    private final List<Operation> keyCreations = new ArrayList<>();
+
+    private boolean isSetUp;
+
     YamlSystem(Description description) {
         super(description.name, "", description.nodes, List.of());
         this.description = description;
@@ -65,6 +80,7 @@ class YamlSystem extends DescribedSystem
         ServiceDescription called = service(usual.clientNodes().getFirst());
         ports = called.ports();
         claims = description.load.claims;
+        sessions = newSessions(Integer.MAX_VALUE, flow -> {});
         readyIsAnAnswer = called.ready() instanceof Readiness.Answers;
     }
 
@@ -289,7 +305,41 @@ class YamlSystem extends DescribedSystem
 
     @Override
     public Client open(Placement node, long process) throws Exception {
-        return new RoutingClient(description, node, coded(node, process), turnedAway);
+        return new RoutingClient(
+                description, node, process, sessions, coded(node, process), turnedAway);
+    }
+
+    @Override
+    public void beginRun(
+            int clients,
+            Supplier<List<String>> keys,
+            Consumer<Map<String, @Nullable Object>> onFlow) {
+        sessions = newSessions(clients, onFlow);
+        isSetUp = false;
+        keyCreations.clear();
+        for (OwnLoad.Kind kind : description.load.operations.creatingKeys()) {
+            keys.get()
+                    .forEach(key ->
+                            keyCreations.add(
+                                    new Operation(kind.name(), key, kind.name() + "-" + key)));
+        }
+    }
+
+    private @Nullable Sessions newSessions(
+            int clients, Consumer<Map<String, @Nullable Object>> onFlow) {
+        return description
+                .load
+                .operations
+                .sessionRules()
+                .map(rules -> new Sessions(rules, clients, onFlow))
+                .orElse(null);
+    }
+
+    @Override
+    public int maxTimeouts() {
+        return sessions == null
+                ? 1
+                : sessions.maxTimeouts(description.load.operations.byName.values());
     }
 
     @Override
@@ -351,15 +401,21 @@ class YamlSystem extends DescribedSystem
     public void prepare(Client client) throws Exception {
         RoutingClient routing = (RoutingClient) client;
 
-        if (description.load.operations.call(Operations.SETUP).isPresent()) {
-            routing.setUp();
+        boolean resumesKeys = isSetUp && !keyCreations.isEmpty();
+        if (!resumesKeys && description.load.operations.call(Operations.SETUP).isPresent()) {
+            routing.setUp(new Operation(Operations.SETUP, null, null));
         }
+        isSetUp = true;
         if (routing.coded instanceof ProgramClient program) {
             setsUp = true;
             program.setUp(description.commands.seen(program.node()));
             setsUp = false;
         } else if (routing.coded != null) {
             other().prepare(routing.coded);
+        }
+        while (!keyCreations.isEmpty()) {
+            routing.setUp(keyCreations.getFirst());
+            keyCreations.removeFirst();
         }
     }
 

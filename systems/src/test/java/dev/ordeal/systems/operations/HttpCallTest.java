@@ -33,6 +33,7 @@ final class HttpCallTest {
                         "GET",
                         "/",
                         Map.of(),
+                        "",
                         TextNode.valueOf(""),
                         STATUSES,
                         new HttpCall.Reading("", false, ""));

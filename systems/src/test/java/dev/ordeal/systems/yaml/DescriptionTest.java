@@ -166,7 +166,7 @@ final class DescriptionTest {
                         "nodes: 3",
                         "volumes: 3",
                         "ordeal.yaml:2: there is no key \"volumes\": correct it or leave it out;"
-                                + " there are name, settings, services, ports, attach, compose, nodes, start, environment,"
+                                + " there are name, settings, services, http, ports, attach, compose, nodes, start, environment,"
                                 + " files, stop_signal, stop_grace_period, links, ready, leader, members, chores, outside, client_of, client, claims,"
                                 + " lacks, operations, database, settle, tests, log, checks, docker, inherit, tolerates, invariants"),
                 Arguments.of(

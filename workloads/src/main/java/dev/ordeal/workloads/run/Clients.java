@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run;
 
+import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Connection;
@@ -7,8 +8,10 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Retry;
+import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.workload.LastSeen;
 import dev.ordeal.workloads.workload.Workload;
@@ -20,6 +23,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The clients of a run and their open operations. They repeat an operation only if the plan says so.
@@ -79,6 +84,37 @@ final class Clients implements AutoCloseable {
         for (int slot = 0; slot < count; slot++) {
             NodeId node = nodes.get(slot % nodes.size());
             slots.add(new ClientSlot(slot, count, node, it -> cluster.connect(node, it)));
+        }
+    }
+
+    /// Tells a system with sessions about this run. Call it before the cluster starts.
+    void beginSessions(RunPlan plan) {
+        cluster.sessions()
+                .ifPresent(sessions ->
+                        sessions.beginRun(
+                                slots.size(),
+                                () -> builtInKeys(plan),
+                                flow -> scheduler.after(0, () -> recordFlow(flow))));
+    }
+
+    private List<String> builtInKeys(RunPlan plan) {
+        Workload workload = spec.workload();
+        if (workload.own().isPresent()) {
+            return List.of();
+        }
+        Stream<String> planned =
+                Stream.concat(
+                                plan.finalReads().stream(),
+                                plan.arrivals().stream().map(arrival -> arrival.operation()))
+                        .flatMap(operation -> workload.keys(operation).stream());
+        return Stream.concat(IntStream.rangeClosed(1, spec.keys()).mapToObj(workload::key), planned)
+                .distinct()
+                .toList();
+    }
+
+    private void recordFlow(Map<String, @Nullable Object> flow) {
+        if (open.stream().anyMatch(call -> Objects.equals(call.process, flow.get("process")))) {
+            recorder.add(now -> new NemesisEvent.Foreign(now, ClientSessions.FLOW, flow));
         }
     }
 

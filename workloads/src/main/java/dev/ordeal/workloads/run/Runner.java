@@ -147,6 +147,7 @@ public final class Runner {
         cluster.onNodeFailure(this::nodeFailed);
         unused = cluster.flood().thenApply(why -> cutBecauseOf(new ClusterException(why)));
         strikes.armForStart();
+        clients.beginSessions(plan);
         return orCut(
                 cluster.start()
                         .thenRun(leaders::start)

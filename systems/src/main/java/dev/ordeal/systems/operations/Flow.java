@@ -1,0 +1,51 @@
+package dev.ordeal.systems.operations;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// An operation as a sequence of HTTP requests. What a step keeps from its response is a variable for the later ones.
+public record Flow(List<Step> steps) implements Call {
+    /// Among the kept values in the history, the name of what `result` selects.
+    public static final String RESULT = "result";
+
+    /// One request of a flow.
+    ///
+    /// @param changes whether the request may change something
+    public record Step(HttpCall call, Map<String, Keep> keep, boolean changes, Twice twice) {
+        boolean selectsResult() {
+            return !call.reading().result().isEmpty();
+        }
+    }
+
+    /// A single request is a flow of one step, and SQL has no steps.
+    public static Flow of(@Nullable Call call) {
+        return switch (call) {
+            case Flow flow -> flow;
+            case HttpCall request ->
+                    new Flow(List.of(new Step(request, Map.of(), !request.isSafe(), Twice.NEVER)));
+            case SqlCall statements -> new Flow(List.of());
+            case null -> new Flow(List.of());
+        };
+    }
+
+    @Override
+    public Set<String> variables() {
+        Set<String> needed = new TreeSet<>();
+        for (Step step : steps.reversed()) {
+            needed.removeAll(step.keep.keySet());
+            needed.addAll(step.call.variables());
+        }
+        return needed;
+    }
+
+    public boolean selectsResult() {
+        return steps.stream().anyMatch(Step::selectsResult);
+    }
+
+    public boolean sendsTwice() {
+        return steps.stream().anyMatch(step -> step.twice != Twice.NEVER);
+    }
+}

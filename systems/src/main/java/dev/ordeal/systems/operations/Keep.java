@@ -1,0 +1,96 @@
+package dev.ordeal.systems.operations;
+
+import dev.ordeal.systems.http.CookieJar;
+import dev.ordeal.systems.http.HttpSession;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Where a response has a value to keep.
+///
+/// @param place a JSON pointer, or the name of a header or cookie; empty for the body
+/// @param pattern whose only group is the value; null: all of it
+public record Keep(Source source, String place, @Nullable Pattern pattern) {
+    /// What template engines write for the special characters of an attribute.
+    private static final Pattern ENTITY =
+            Pattern.compile("&(amp|lt|gt|quot|apos|#\\d{1,5}|#x\\p{XDigit}{1,4});");
+
+    public enum Source {
+        JSON,
+        HEADER,
+        COOKIE,
+        BODY
+    }
+
+    /// Empty if the response lacks the value, or has `null` there.
+    Optional<Object> from(HttpSession.Response response, CookieJar cookies) {
+        Optional<Object> whole =
+                switch (source) {
+                    case JSON ->
+                            Optional.of(HttpCall.parsed(response.body()).at(place))
+                                    .filter(found -> !found.isMissingNode())
+                                    .map(found -> Variables.JSON.convertValue(found, Object.class));
+                    case HEADER ->
+                            Optional.ofNullable(
+                                    place.equalsIgnoreCase("Set-Cookie") && pattern != null
+                                            ? String.join("\n", response.setCookies())
+                                            : response.headers().get(place));
+                    case COOKIE -> cookies.value(place).map(Keep::percentDecoded);
+                    case BODY -> Optional.of(response.body());
+                };
+        if (pattern == null) {
+            return whole;
+        }
+        boolean isHtml =
+                source == Source.BODY
+                        && response.headers().getOrDefault("Content-Type", "").contains("html");
+        return whole.map(Variables::text)
+                .map(pattern::matcher)
+                .filter(Matcher::find)
+                .map(match -> match.group(1))
+                .map(text -> isHtml ? unescaped(text) : text);
+    }
+
+    private static String percentDecoded(String text) {
+        try {
+            return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException notEncoded) {
+            return text;
+        }
+    }
+
+    private static String unescaped(String html) {
+        return ENTITY.matcher(html)
+                .replaceAll(entity -> Matcher.quoteReplacement(character(entity.group(1))));
+    }
+
+    private static String character(String entity) {
+        return switch (entity) {
+            case "amp" -> "&";
+            case "lt" -> "<";
+            case "gt" -> ">";
+            case "quot" -> "\"";
+            case "apos" -> "'";
+            default ->
+                    Character.toString(
+                            entity.startsWith("#x")
+                                    ? Integer.parseInt(entity.substring(2), 16)
+                                    : Integer.parseInt(entity.substring(1)));
+        };
+    }
+
+    /// For a message that begins with "no".
+    String description() {
+        String where =
+                switch (source) {
+                    case JSON -> place;
+                    case HEADER -> "header " + place;
+                    case COOKIE -> "cookie " + place;
+                    case BODY -> "text";
+                };
+        return pattern == null ? where : where + " that matches " + pattern;
+    }
+}

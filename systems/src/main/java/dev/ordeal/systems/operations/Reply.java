@@ -1,0 +1,77 @@
+package dev.ordeal.systems.operations;
+
+import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.systems.http.HttpSession;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// What became of one request of a flow.
+///
+/// @param response null: there was none
+/// @param isExpired whether the server turned it away for want of a session
+record Reply(
+        Completion outcome,
+        HttpSession.@Nullable Response response,
+        Map<String, Object> kept,
+        boolean isExpired) {
+    static Reply of(IOException failure) {
+        String why =
+                Objects.requireNonNullElse(
+                        failure.getMessage(), failure.getClass().getSimpleName());
+        return new Reply(
+                failure instanceof ConnectException
+                        ? new Completion.Failed(why)
+                        : new Completion.Unknown(why),
+                null,
+                Map.of(),
+                false);
+    }
+
+    /// The copy that decides a step. A refusal does not if the other copy is unknown, because that one may be the reason for it.
+    static Reply deciding(List<Reply> copies) {
+        return copies.stream()
+                .reduce((first, second) -> second.rank() > first.rank() ? second : first)
+                .orElseThrow();
+    }
+
+    private int rank() {
+        return switch (outcome) {
+            case Completion.Ok done -> 4;
+            case Completion.Unknown unknown -> 3;
+            case Completion.Refused refused -> 2;
+            case Completion.Failed failed -> isExpired ? 1 : 0;
+        };
+    }
+
+    /// 0 without a response.
+    int status() {
+        return response == null ? 0 : response.status();
+    }
+
+    /// Whether the request was sent, and either nothing came back, or a proxy said that nothing did.
+    boolean isUnanswered() {
+        return outcome instanceof Completion.Unknown && List.of(0, 502, 504).contains(status());
+    }
+
+    String summary() {
+        return switch (outcome) {
+            case Completion.Ok done -> "done with HTTP " + status();
+            case Completion.Refused refused -> "refused with HTTP " + status();
+            case Completion.Failed(String why) -> why;
+            case Completion.Unknown(String why) -> why;
+        };
+    }
+
+    String word() {
+        return switch (outcome) {
+            case Completion.Ok done -> "ok";
+            case Completion.Refused refused -> "refused";
+            case Completion.Failed failed -> isExpired ? "expired" : "fail";
+            case Completion.Unknown unknown -> "unknown";
+        };
+    }
+}

@@ -1,0 +1,115 @@
+package dev.ordeal.systems.operations;
+
+import dev.ordeal.checker.history.Result;
+import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.systems.http.HttpSession;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Carries out the requests of one process within its client's session, and stores what they keep.
+final class SessionClient {
+    private final Sessions sessions;
+    private final Session session;
+    private final long process;
+    private final HttpSession http;
+    private final IntConsumer onStatus;
+    private int flowsWithoutValue;
+
+    SessionClient(Sessions sessions, long process, HttpSession http, IntConsumer onStatus) {
+        this.sessions = sessions;
+        this.session = sessions.of(process);
+        this.process = process;
+        this.http = http;
+        this.onStatus = onStatus;
+    }
+
+    /// Logs in if the call needs that, and adds all kept values to the variables. Returns why the call cannot be sent.
+    Optional<String> prepare(
+            Operation operation, Call call, Variables variables, Duration timeout) {
+        Set<String> needed = call.variables();
+        boolean needsLogin =
+                call instanceof SqlCall
+                        ? !Collections.disjoint(needed, sessions.rules.sessionValues())
+                        : !variables.areOfSetup();
+        Optional<String> failure = needsLogin ? login(timeout).ensure() : Optional.empty();
+        variables.put(Variables.CLIENT, session.client);
+        sessions.addValues(operation, variables);
+        session.values.forEach(variables::put);
+        return failure.or(() ->
+                needed.stream()
+                        .filter(name -> !variables.knows(name))
+                        .findFirst()
+                        .map("not sent: no earlier operation has kept {%s}"::formatted));
+    }
+
+    private Login login(Duration timeout) {
+        return new Login(http, sessions, session, timeout.multipliedBy(Login.TIMEOUTS));
+    }
+
+    /// @param isBuiltIn whether a workload expects the plain result, without the kept values
+    Completion run(
+            Operation operation,
+            boolean isBuiltIn,
+            Flow flow,
+            Variables variables,
+            Duration timeout) {
+        if (variables.areOfSetup()) {
+            return new Login(http, sessions, sessions.setup, timeout)
+                    .setUp(flow, variables)
+                    .<Completion>map(Completion.Failed::new)
+                    .orElse(Completion.done());
+        }
+        FlowRun run =
+                new FlowRun(
+                        flow,
+                        variables,
+                        new StepSender(http, sessions, session, timeout, false),
+                        login(timeout),
+                        random(operation));
+        Completion outcome = run.run();
+        onStatus.accept(run.lastStatus);
+        if (run.hasRepeated || !(outcome instanceof Completion.Ok || run.kept.isEmpty())) {
+            report(operation, run);
+        }
+        if (isBuiltIn || run.kept.isEmpty() || !(outcome instanceof Completion.Ok ok)) {
+            return outcome;
+        }
+        if (sessions.rules.starts().contains(operation.f())) {
+            sessions.keepFor(operation.requiredKey(), run.kept);
+        }
+        Map<String, @Nullable Object> values = new LinkedHashMap<>(run.kept);
+        if (flow.selectsResult() && ok.seen() instanceof Result.Value(var result)) {
+            values.put(Flow.RESULT, result);
+        }
+        return Completion.saw(values);
+    }
+
+    /// Seeded by the operation's unique value, so that a shrunk plan repeats the same requests as the whole one.
+    private SplittableRandom random(Operation operation) {
+        Object argument = operation.argument();
+        boolean hasValue = argument != null && !(argument instanceof Number);
+        return new SplittableRandom(
+                (operation.key()
+                                + " "
+                                + (hasValue ? argument : process + " " + flowsWithoutValue++))
+                        .hashCode());
+    }
+
+    private void report(Operation operation, FlowRun run) {
+        Map<String, @Nullable Object> event = new LinkedHashMap<>();
+        event.put("process", process);
+        event.put("operation", operation.f());
+        event.put("key", operation.key());
+        event.put("kept", run.kept);
+        event.put("requests", run.requests);
+        sessions.onFlow.accept(event);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.ordeal.systems.operations;
+
+import dev.ordeal.nemesis.client.Operation;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// What the clients of one run keep between operations: a [Session] for each, and the values of `setup` and of each key, which they share.
+public final class Sessions {
+    final SessionRules rules;
+    final Consumer<Map<String, @Nullable Object>> onFlow;
+
+    /// That of `setup`, whose values are for all clients.
+    final Session setup = new Session(0);
+
+    private final int clients;
+    private final Map<Integer, Session> byClient = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Object>> valuesByKey = new ConcurrentHashMap<>();
+
+    /// See [dev.ordeal.nemesis.system.ClientSessions#beginRun].
+    public Sessions(
+            SessionRules rules, int clients, Consumer<Map<String, @Nullable Object>> onFlow) {
+        this.rules = rules;
+        this.clients = clients;
+        this.onFlow = onFlow;
+    }
+
+    /// An upper bound for one operation. It may log in twice, begin again, and send each step twice; a `cas` may first do the same for its read.
+    public int maxTimeouts(Collection<DescribedOperation> operations) {
+        int loginSteps =
+                rules.logins().values().stream().mapToInt(flow -> flow.steps().size()).sum();
+        int maxSteps =
+                operations.stream()
+                        .mapToInt(operation -> Flow.of(operation.call()).steps().size())
+                        .reduce(1, Math::max);
+        return 2 * (2 * Login.TIMEOUTS * loginSteps + 4 * maxSteps);
+    }
+
+    Session of(long process) {
+        return byClient.computeIfAbsent(Math.floorMod(process, clients), Session::new);
+    }
+
+    /// The first value stays, so that a key means the same thing for the whole run.
+    void keepFor(String key, Map<String, Object> kept) {
+        kept.forEach(
+                valuesByKey.computeIfAbsent(key, first -> new ConcurrentHashMap<>())::putIfAbsent);
+    }
+
+    /// Adds the shared values. If the operation has drawn another key as `to`, that key's `id` is `to_id`.
+    void addValues(Operation operation, Variables variables) {
+        setup.values.forEach(variables::put);
+        valuesOf(operation.key()).forEach(variables::put);
+        if (operation.argument() instanceof Map<?, ?> fields) {
+            fields.forEach((field, key) ->
+                    valuesOf(key)
+                            .forEach((name, value) -> variables.put(field + "_" + name, value)));
+        }
+    }
+
+    private Map<String, Object> valuesOf(@Nullable Object key) {
+        return valuesByKey.getOrDefault(String.valueOf(key), Map.of());
+    }
+}

@@ -1,0 +1,167 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.systems.operations.DescribedOperation;
+import dev.ordeal.systems.operations.Flow;
+import dev.ordeal.systems.operations.SessionRules;
+import dev.ordeal.systems.operations.Statuses;
+import dev.ordeal.systems.operations.Variables;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Reads what operations share: the key `http`, and the names of the values that they keep for each other.
+final class SessionReader {
+    private final Map<String, Set<String>> keptByOperation = new LinkedHashMap<>();
+    private final List<String> logins = new ArrayList<>();
+    final List<String> starts = new ArrayList<>();
+    private RequestHeaders common = RequestHeaders.NONE;
+    private List<Statuses.Rule> expired =
+            List.of(new Statuses.Rule("401", "", Statuses.Meaning.FAIL));
+
+    /// A description with only single requests has never sent cookies.
+    private boolean sendsCookies;
+
+    SessionReader(Section file) {
+        Map<String, Section> operations =
+                file.map("operations", (all, name) -> all.section(name).orElseThrow());
+        operations.forEach(this::scan);
+        requireDistinctNames(operations);
+        sendsCookies |= !logins.isEmpty();
+        file.section("http").ifPresent(http -> readHttp(file, http));
+    }
+
+    private void scan(String name, Section operation) {
+        Set<String> kept = new LinkedHashSet<>();
+        StepReader.sections(operation)
+                .forEach(step -> step.section("keep").ifPresent(keep -> kept.addAll(keep.keys())));
+        keptByOperation.put(name, kept);
+        sendsCookies |= operation.has("steps");
+        switch (operation.optionalText("at").orElse("").toLowerCase(Locale.ROOT)) {
+            case "session" -> logins.add(name);
+            case "start" -> starts.add(name);
+            default -> {}
+        }
+    }
+
+    /// Otherwise one value of a key would silently hide another.
+    private void requireDistinctNames(Map<String, Section> operations) {
+        for (String start : starts) {
+            Set<String> taken = keptBy(before(start, starts));
+            taken.removeAll(keptBy(logins));
+            for (Section step :
+                    StepReader.sections(Objects.requireNonNull(operations.get(start)))) {
+                step.section("keep")
+                        .ifPresent(keep ->
+                                taken.forEach(name ->
+                                        keep.refuse(
+                                                name,
+                                                "an earlier operation of the start keeps %s for each key: choose another name"
+                                                        .formatted(name))));
+            }
+        }
+    }
+
+    private void readHttp(Section file, Section http) {
+        if (http.optionalText("to").isPresent() && !file.has("compose") && !file.has("services")) {
+            http.problem(
+                    "to",
+                    "http.to names a service, and this file has neither compose nor services: leave it out, and requests go to the client port");
+        }
+        common = RequestHeaders.read(http);
+        Set<String> variables =
+                new LinkedHashSet<>(List.of("key", OwnLoad.VALUE, Variables.CLIENT));
+        variables.addAll(keptBy(keptByOperation.keySet()));
+        CallReader.requireKnown(http, "http", variables);
+        List<Statuses.Rule> typed = CallReader.rules(http, "expired", Statuses.Meaning.FAIL);
+        if (logins.isEmpty()) {
+            http.refuse("expired", "http.expired needs a log-in: give an operation  at: session");
+        } else if (!typed.isEmpty()) {
+            expired = typed;
+        }
+        sendsCookies = http.flag("cookies").orElse(true);
+        http.nothingElse();
+    }
+
+    boolean isLogin(String operation) {
+        return logins.contains(operation);
+    }
+
+    /// The names of the values that an operation has in the history.
+    Set<String> kept(String operation) {
+        Set<String> names = keptBy(List.of(operation));
+        names.removeAll(keptBy(logins));
+        return names;
+    }
+
+    /// The names of the values of its key that an operation can use.
+    Set<String> keyValues(String operation) {
+        return keptBy(before(operation, starts));
+    }
+
+    /// @param own the variables that the operation gets from its workload
+    CallReader reader(String name, Set<String> workloads, List<String> own) {
+        boolean isSetup = name.equals(Operations.SETUP);
+        boolean preparesSession = isSetup || isLogin(name);
+        Set<String> variables = new LinkedHashSet<>(preparesSession ? List.of() : own);
+        if (!isSetup) {
+            variables.add(Variables.CLIENT);
+            variables.addAll(keptBy(List.of(Operations.SETUP)));
+            variables.addAll(keptBy(before(name, logins)));
+        }
+        if (!preparesSession) {
+            variables.addAll(keyValues(name));
+        }
+        return new CallReader(
+                name,
+                workloads,
+                List.copyOf(variables),
+                common,
+                new StepReader(own, preparesSession));
+    }
+
+    /// Empty if clients keep nothing, and every operation is a single call.
+    Optional<SessionRules> rules(Map<String, DescribedOperation> operations) {
+        boolean isNeeded =
+                sendsCookies
+                        || !logins.isEmpty()
+                        || operations.values().stream()
+                                .flatMap(operation ->
+                                        Stream.of(operation.call(), operation.ifAbsent()))
+                                .anyMatch(call ->
+                                        call instanceof Flow
+                                                || (call != null
+                                                        && call.variables()
+                                                                .contains(Variables.CLIENT)));
+        Map<String, Flow> flows = new LinkedHashMap<>();
+        logins.forEach(name ->
+                flows.put(name, Flow.of(Objects.requireNonNull(operations.get(name)).call())));
+        return isNeeded
+                ? Optional.of(
+                        new SessionRules(
+                                flows,
+                                keptBy(logins),
+                                logins.isEmpty() ? List.of() : expired,
+                                sendsCookies,
+                                starts))
+                : Optional.empty();
+    }
+
+    private static List<String> before(String name, List<String> operations) {
+        return operations.stream().takeWhile(other -> !other.equals(name)).toList();
+    }
+
+    private Set<String> keptBy(Collection<String> operations) {
+        Set<String> names = new LinkedHashSet<>();
+        operations.forEach(name -> names.addAll(keptByOperation.getOrDefault(name, Set.of())));
+        return names;
+    }
+}

@@ -1,0 +1,167 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.systems.operations.Call;
+import dev.ordeal.systems.operations.Flow;
+import dev.ordeal.systems.operations.HttpCall;
+import dev.ordeal.systems.operations.Keep;
+import dev.ordeal.systems.operations.Twice;
+import dev.ordeal.systems.operations.Variables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/// Reads the keys that make a flow of requests: `steps`, `keep`, `changes` and `twice`.
+///
+/// @param drawn the variables that the operation gets from its workload
+/// @param preparesSession whether it is a log-in or `setup`
+record StepReader(List<String> drawn, boolean preparesSession) {
+    private static final List<String> KEYS_OF_STEP =
+            List.of(
+                    "http",
+                    "headers",
+                    "basic_auth",
+                    "body",
+                    "form",
+                    "ok",
+                    "absent",
+                    "refused",
+                    "fail",
+                    "result",
+                    "decode",
+                    "version",
+                    "keep",
+                    "changes",
+                    "twice");
+
+    /// An operation without `steps` is its own only step.
+    static List<Section> sections(Section operation) {
+        return operation.has("steps") ? operation.sections("steps") : List.of(operation);
+    }
+
+    Call single(Section operation, HttpCall call) {
+        Flow flow = new Flow(List.of(step(operation, call)));
+        return flow.equals(Flow.of(call)) ? call : flow;
+    }
+
+    Flow flow(Section operation, List<Section> sections, CallReader first) {
+        KEYS_OF_STEP.forEach(key ->
+                operation.refuse(
+                        key, key + " belongs to a request: move it into one of the steps"));
+        operation.refuse("sql", "an operation has steps or sql: leave one of them out");
+        List<Flow.Step> steps = new ArrayList<>();
+        CallReader reader = first;
+        for (Section section : sections) {
+            section.refuse(
+                    "sql",
+                    "a step is an HTTP request: give the statements an operation of their own");
+            if (new Flow(steps).selectsResult()) {
+                section.refuse(
+                        "result", "only one step has the result: use keep for further values");
+            }
+            section.require("http");
+            Flow.Step step =
+                    step(
+                            section,
+                            reader.http(section, section.optionalText("http").orElse("GET /")));
+            section.nothingElse();
+            if (step.changes()) {
+                sections.subList(0, steps.size())
+                        .forEach(earlier ->
+                                earlier.refuse(
+                                        "absent",
+                                        "absent would end the flow as done, without its later change: list the status under ok, refused or fail"));
+            }
+            steps.add(step);
+            reader = reader.with(step.keep().keySet());
+        }
+        return new Flow(steps);
+    }
+
+    private Flow.Step step(Section step, HttpCall call) {
+        if (preparesSession) {
+            step.refuse(
+                    "twice",
+                    "a log-in and setup are not in the history, so nothing would check the copy: leave out twice");
+        }
+        return new Flow.Step(
+                call,
+                step.map("keep", this::keep),
+                step.flag("changes").orElse(!call.isSafe()),
+                step.choice("twice", Twice.class).orElse(Twice.NEVER));
+    }
+
+    private Keep keep(Section all, String name) {
+        if (!name.matches("[A-Za-z]\\w*")) {
+            all.problem(
+                    name,
+                    "a kept value is named with letters, digits and _: rename \"%s\""
+                            .formatted(name));
+        } else if (drawn.contains(name) || List.of(Variables.CLIENT, Flow.RESULT).contains(name)) {
+            all.problem(
+                    name,
+                    "%s has a meaning already: keep the value under another name".formatted(name));
+        }
+        if (all.isMap(name)) {
+            return keepFrom(all.section(name).orElseThrow());
+        }
+        String place = all.text(name);
+        if (!place.matches("/.*|[\\w-]+")) {
+            all.problem(
+                    name,
+                    "a value is kept from a JSON pointer such as /id, a header such as Location, {cookie: NAME} or {pattern: 'id=(\\d+)'}; not \"%s\""
+                            .formatted(place));
+        }
+        return new Keep(place.startsWith("/") ? Keep.Source.JSON : Keep.Source.HEADER, place, null);
+    }
+
+    private static Keep keepFrom(Section section) {
+        Pattern pattern =
+                section.optionalText("pattern")
+                        .flatMap(typed -> pattern(section, typed))
+                        .orElse(null);
+        Keep keep = new Keep(Keep.Source.BODY, "", pattern);
+        for (Keep.Source source :
+                List.of(Keep.Source.JSON, Keep.Source.HEADER, Keep.Source.COOKIE)) {
+            String key = source.name().toLowerCase(Locale.ROOT);
+            if (keep.source() != Keep.Source.BODY) {
+                section.refuse(
+                        key, "a value comes from one of json, header and cookie: leave out " + key);
+            }
+            keep =
+                    section.optionalText(key)
+                            .map(place -> new Keep(source, place, pattern))
+                            .orElse(keep);
+        }
+        if (keep.source() == Keep.Source.JSON && !keep.place().matches("(/.*)?")) {
+            section.problem(
+                    "json",
+                    "json is a JSON pointer such as /items/0/id, not \"%s\""
+                            .formatted(keep.place()));
+        }
+        if (section.keys().isEmpty()) {
+            section.problem(
+                    "pattern", "say where the value is, with json, header, cookie or pattern");
+        }
+        section.nothingElse();
+        return keep;
+    }
+
+    private static Optional<Pattern> pattern(Section section, String typed) {
+        try {
+            Pattern pattern = Pattern.compile(typed);
+            if (pattern.matcher("").groupCount() == 1) {
+                return Optional.of(pattern);
+            }
+            section.problem(
+                    "pattern",
+                    "pattern needs one pair of parentheses, around the value; write other groups as (?:…)");
+        } catch (PatternSyntaxException e) {
+            section.problem(
+                    "pattern", "pattern is not a regular expression: " + e.getDescription());
+        }
+        return Optional.empty();
+    }
+}
