@@ -20,6 +20,10 @@ import java.util.stream.Stream;
 
 /// Reads what operations share: the key `http`, and the names of the values that they keep for each other.
 final class SessionReader {
+    /// As for a published port. Django and Rails reject the address of a container.
+    private static final RequestHeaders LOCALHOST =
+            new RequestHeaders(Map.of("Host", "localhost"), "");
+
     private final Map<String, Set<String>> keptByOperation = new LinkedHashMap<>();
     private final List<String> logins = new ArrayList<>();
     final List<String> starts = new ArrayList<>();
@@ -76,7 +80,9 @@ final class SessionReader {
                     "to",
                     "http.to names a service, and this file has neither compose nor services: leave it out, and requests go to the client port");
         }
-        common = RequestHeaders.read(http);
+        common =
+                (http.has("to") ? LOCALHOST : RequestHeaders.NONE)
+                        .overriddenBy(RequestHeaders.read(http));
         Set<String> variables =
                 new LinkedHashSet<>(List.of("key", OwnLoad.VALUE, Variables.CLIENT));
         variables.addAll(keptBy(keptByOperation.keySet()));
