@@ -63,6 +63,8 @@ final class ArchitectureTest {
     /// Virtual time, without the programs in it.
     private static final String WORLD = "dev.ordeal.virtual.world";
 
+    private static final String PROTOCOL = "dev.ordeal.virtual.protocol";
+
     private static final JavaClasses OURS = ALL.that(not(resideInAPackage(STUBS)));
 
     /// The packages in which the same input must always give the same output, on every machine.
@@ -73,6 +75,7 @@ final class ArchitectureTest {
         "dev.ordeal.nemesis.sim..",
         "dev.ordeal.nemesis.simulated..",
         "dev.ordeal.systems.raft.sim..",
+        PROTOCOL,
         "dev.ordeal.virtual.world..",
         "dev.ordeal.workloads.plan.."
     };
@@ -166,7 +169,7 @@ final class ArchitectureTest {
         slices().matching("dev.ordeal.virtual.(*)..")
                 .should()
                 .notDependOnEachOther()
-                .ignoreDependency(alwaysTrue(), resideInAPackage(WORLD))
+                .ignoreDependency(alwaysTrue(), resideInAnyPackage(WORLD, PROTOCOL))
                 .check(OURS);
     }
 
@@ -180,6 +183,7 @@ final class ArchitectureTest {
                 .onlyDependOnClassesThat(
                         resideInAnyPackage(
                                         WORLD,
+                                        PROTOCOL,
                                         "java.io",
                                         "java.lang",
                                         "java.lang.annotation",

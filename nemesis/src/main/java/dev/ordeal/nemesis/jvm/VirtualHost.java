@@ -47,6 +47,8 @@ abstract class VirtualHost extends PublishedHost<Program> {
     /// Files with assertions are read at least this often.
     private static final Duration MAX_WITHOUT_LOOK = Duration.ofSeconds(2);
 
+    private static final String REQUESTS = "requests.jsonl";
+
     private final LinuxCluster.Addresses addresses;
     private Set<Link> cut = Set.of();
     private Map<Link, Long> late = Map.of();
@@ -311,6 +313,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
         Path unused =
                 Machine.outside(() -> {
                     traffic.write(file);
+                    traffic.writeRequests(file.resolveSibling(REQUESTS));
                     return file;
                 });
     }

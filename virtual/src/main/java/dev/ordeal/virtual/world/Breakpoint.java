@@ -44,7 +44,9 @@ public final class Breakpoint {
                     && Event.isOfDisk(event.kind())
                     && --diskCallsLeft <= 0;
         }
-        if (!matches(event.kind()) || !counts.test(event) || --left > 0) {
+        if (!(matches(event.kind()) || matches(event.decoded()))
+                || !counts.test(event)
+                || --left > 0) {
             return false;
         }
         followed = diskCallsLeft > 0 ? event.machine() : null;

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// One end of a TCP connection, as its kernel sees it. Nothing here waits: the [#waiters] hear of each change.
@@ -34,6 +35,10 @@ public final class Endpoint {
     /// What it wrote last; null if that is not recorded.
     private @Nullable Message written;
 
+    /// Shared with the peer; null if the connection is not decoded.
+    private @Nullable Conversation conversation;
+
+    private boolean isClient;
     private @Nullable Endpoint peer;
 
     /// Told after bytes have arrived.
@@ -96,6 +101,9 @@ public final class Endpoint {
     static void connect(Endpoint client, Endpoint server) {
         client.peer = server;
         server.peer = client;
+        client.isClient = true;
+        client.conversation = client.traffic.follow(client, server);
+        server.conversation = client.conversation;
         server.answered = true;
         client.live.add(client);
         server.live.add(server);
@@ -197,6 +205,9 @@ public final class Endpoint {
         }
         int count = before - to.remaining();
         if (count > 0) {
+            if (conversation != null) {
+                conversation.read(isClient, count);
+            }
             confirm(count);
         } else if (broken != null) {
             throw new SocketException(broken.message);
@@ -306,6 +317,9 @@ public final class Endpoint {
         if (size > 0) {
             byte[] bytes = new byte[size];
             from.get(bytes);
+            if (conversation != null) {
+                conversation.wrote(isClient, bytes);
+            }
             underway += size;
             Endpoint to = peer();
             Message message = note(bytes);
@@ -331,6 +345,9 @@ public final class Endpoint {
     public void shutOutput() {
         if (!outputShut) {
             outputShut = true;
+            if (conversation != null && !isClient) {
+                conversation.serverClosed();
+            }
             if (broken == null && !closed) {
                 sentFirstFin = !ended;
                 send(peer()::deliverFin);
@@ -402,6 +419,18 @@ public final class Endpoint {
 
     public boolean isLocal() {
         return peer != null && peer.node.host == node.host;
+    }
+
+    public String peerMachine() {
+        return peer == null ? "" : peer.node.name;
+    }
+
+    /// The [decoded name][Event#decoded] of a write that is about to happen.
+    public String nameWrite(Supplier<byte[]> bytes) {
+        if (conversation == null || !conversation.isDecoded()) {
+            return "";
+        }
+        return isClient ? conversation.nameCall(bytes.get()) : conversation.nameReply();
     }
 
     public boolean leadsToWatched() {

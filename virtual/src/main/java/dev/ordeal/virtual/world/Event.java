@@ -4,18 +4,33 @@ package dev.ordeal.virtual.world;
 ///
 /// @param kind the same for all events of one sort, on every machine and in every run: `fsync wal`, `log leads in term`
 /// @param line the beginning of the line, if it is one of the log; otherwise empty
-public record Event(long nanos, String machine, String kind, String line) {
+/// @param decoded a second kind for a message of a known protocol: `call UPDATE box_event`, `reply POST /orders`; otherwise empty
+/// @param peer the machine to which a message goes; otherwise empty
+public record Event(
+        long nanos, String machine, String kind, String line, String decoded, String peer) {
     /// The first words of the kinds: bytes to another watched program, bytes to anybody else, and a line of the log.
     public static final String SEND = "send";
 
     public static final String ANSWER = "answer";
     public static final String LOG = "log";
 
+    /// The first words of decoded kinds: the write that completes a request, and the first write of its response.
+    public static final String CALL = "call";
+
+    public static final String REPLY = "reply";
+
+    public Event(long nanos, String machine, String kind, String line) {
+        this(nanos, machine, kind, line, "", "");
+    }
+
     public static boolean isOfDisk(String kind) {
         return !isMessage(kind) && !kind.startsWith(LOG + " ");
     }
 
     public static boolean isMessage(String kind) {
-        return kind.startsWith(SEND + " ") || kind.startsWith(ANSWER + " ");
+        return kind.startsWith(SEND + " ")
+                || kind.startsWith(ANSWER + " ")
+                || kind.startsWith(CALL + " ")
+                || kind.startsWith(REPLY + " ");
     }
 }

@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The messages between machines, for whoever explains a run afterwards. It only watches: it draws nothing and sets no timer, so a run is
@@ -17,9 +16,9 @@ public final class Traffic {
     static final int KEPT = 50_000;
 
     private final Scheduler scheduler;
-    private final List<Message> first = new ArrayList<>();
-    private final ArrayDeque<Message> last = new ArrayDeque<>();
-    private long leftOut;
+    private final FirstAndLast<Message> messages = new FirstAndLast<>(KEPT);
+    private final FirstAndLast<Exchange> exchanges = new FirstAndLast<>(KEPT / 2);
+    private final Set<String> credentials = new LinkedHashSet<>();
     private boolean recording;
     private boolean isUnwanted;
 
@@ -47,16 +46,36 @@ public final class Traffic {
                         scheduler.nanos(),
                         new Message.End(from.name, fromPort),
                         new Message.End(to.name, toPort));
-        if (first.size() < KEPT) {
-            first.add(message);
-            return message;
-        }
-        if (last.size() == KEPT) {
-            last.remove();
-            leftOut++;
-        }
-        last.add(message);
+        messages.add(message);
         return message;
+    }
+
+    /// Follows a new connection; null if it is not decoded.
+    @Nullable Conversation follow(Endpoint client, Endpoint server) {
+        boolean isWanted = recording || client.node.isWatched || server.node.isWatched;
+        return isWanted && !client.isLocal()
+                ? new Conversation(
+                        this,
+                        new Message.End(client.node.name, client.local.getPort()),
+                        new Message.End(server.node.name, server.local.getPort()))
+                : null;
+    }
+
+    Exchange.Step step() {
+        Strand thread = scheduler.current();
+        return new Exchange.Step(scheduler.nanos(), thread == null ? 0 : thread.number);
+    }
+
+    void keep(Exchange exchange) {
+        if (recording) {
+            exchanges.add(exchange);
+        }
+    }
+
+    void keepCredential(String value) {
+        if (recording && credentials.size() < KEPT) {
+            credentials.add(value);
+        }
     }
 
     /// @param isRead whether a socket takes it
@@ -71,40 +90,36 @@ public final class Traffic {
 
     /// Writes a JSON object for each message, in the order in which they were sent. Without messages there is no file.
     public void write(Path file) throws IOException {
-        if (first.isEmpty()) {
-            return;
-        }
-        try (Writer out = Files.newBufferedWriter(file)) {
-            for (Message message : first) {
-                out.append(json(message));
-            }
-            if (leftOut > 0) {
-                out.append("{\"leftOut\":" + leftOut + "}\n");
-            }
-            for (Message message : last) {
-                out.append(json(message));
+        if (!messages.isEmpty()) {
+            try (Writer out = Files.newBufferedWriter(file)) {
+                messages.write(out, Traffic::json);
             }
         }
     }
 
-    private static StringBuilder json(Message message) {
-        StringBuilder line = new StringBuilder(320).append("{\"sent\":").append(message.sentNanos);
+    /// The same for decoded requests, after a line for each credential that they carried.
+    public void writeRequests(Path file) throws IOException {
+        if (!exchanges.isEmpty()) {
+            try (Writer out = Files.newBufferedWriter(file)) {
+                for (String credential : credentials) {
+                    new JsonLine().put("credential", credential).writeTo(out);
+                }
+                exchanges.write(out, Exchange::json);
+            }
+        }
+    }
+
+    private static JsonLine json(Message message) {
+        JsonLine line = new JsonLine().put("sent", message.sentNanos);
         if (message.arrivedNanos() >= 0) {
-            line.append(",\"arrived\":").append(message.arrivedNanos());
+            line.put("arrived", message.arrivedNanos());
         }
-        quote(line.append(",\"from\":"), message.from.machine());
-        line.append(",\"fromPort\":").append(message.from.port());
-        quote(line.append(",\"to\":"), message.to.machine());
-        line.append(",\"toPort\":").append(message.to.port());
-        line.append(",\"bytes\":").append(message.size());
+        line.put("from", message.from.machine()).put("fromPort", message.from.port());
+        line.put("to", message.to.machine()).put("toPort", message.to.port());
+        line.put("bytes", message.size());
         if (message.trouble != Message.Trouble.NONE) {
-            quote(line.append(",\"trouble\":"), message.trouble.name().toLowerCase(Locale.ROOT));
+            line.put("trouble", message.trouble.name().toLowerCase(Locale.ROOT));
         }
-        quote(line.append(",\"text\":"), message.text());
-        return line.append("}\n");
-    }
-
-    private static void quote(StringBuilder line, String text) {
-        line.append('"').append(text.replace("\\", "\\\\").replace("\"", "\\\"")).append('"');
+        return line.put("text", message.text());
     }
 }

@@ -25,13 +25,15 @@ final class EventFile {
         Map<String, Integer> numbers = new LinkedHashMap<>();
         ByteBuffer bytes =
                 ByteBuffer.allocate(
-                                Integer.BYTES + events.size() * (Long.BYTES + 3 * Integer.BYTES))
+                                Integer.BYTES + events.size() * (Long.BYTES + 5 * Integer.BYTES))
                         .putInt(events.size());
         for (Event event : events) {
             bytes.putLong(event.nanos());
             bytes.putInt(numbers.computeIfAbsent(event.machine(), text -> numbers.size()));
             bytes.putInt(numbers.computeIfAbsent(event.kind(), text -> numbers.size()));
             bytes.putInt(numbers.computeIfAbsent(event.line(), text -> numbers.size()));
+            bytes.putInt(numbers.computeIfAbsent(event.decoded(), text -> numbers.size()));
+            bytes.putInt(numbers.computeIfAbsent(event.peer(), text -> numbers.size()));
         }
         try (DataOutputStream out =
                 new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
@@ -56,6 +58,8 @@ final class EventFile {
                 events.add(
                         new Event(
                                 bytes.getLong(),
+                                texts[bytes.getInt()],
+                                texts[bytes.getInt()],
                                 texts[bytes.getInt()],
                                 texts[bytes.getInt()],
                                 texts[bytes.getInt()]));

@@ -148,7 +148,8 @@ public final class Batch {
         Program program = process.program;
         Endpoint connection = socket.endpoint();
         if (program.isWatched && program.events().areWanted() && connection != null) {
-            Event event = CallEvents.ofMessage(program, connection, bytes, bytes.length);
+            Event event =
+                    CallEvents.ofMessage(program, connection, bytes, bytes.length, () -> bytes);
             if (event != null) {
                 var unused = program.events().report(event);
             }

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class CallEvents {
     private static final int LINE_BYTES = 300;
 
+    /// A longer write has a decoded name only if a request ends within so many bytes.
+    private static final int DECODED_BYTES = 256 << 10;
+
     private CallEvents() {}
 
     /// Null if the thread's call is none.
@@ -85,16 +88,24 @@ final class CallEvents {
                 thread.process.program,
                 connection,
                 head(thread, sent, Shapes.HEAD_BYTES),
-                Memory.size(sent));
+                Memory.size(sent),
+                () -> head(thread, sent, DECODED_BYTES));
     }
 
     /// Null for what stays on the machine.
-    static @Nullable Event ofMessage(Program program, Endpoint connection, byte[] head, int size) {
+    static @Nullable Event ofMessage(
+            Program program, Endpoint connection, byte[] head, int size, Supplier<byte[]> content) {
         if (size == 0 || connection.isLocal()) {
             return null;
         }
         String verb = connection.leadsToWatched() ? Event.SEND : Event.ANSWER;
-        return event(program, verb + " " + Shapes.ofMessage(head, size), "");
+        return new Event(
+                program.nanos(),
+                program.name,
+                verb + " " + Shapes.ofMessage(head, size),
+                "",
+                connection.nameWrite(content),
+                connection.peerMachine());
     }
 
     private static byte[] head(LinuxThread thread, List<Iovec> buffers, int most) {

@@ -1,0 +1,162 @@
+package dev.ordeal.virtual.protocol;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Decodes connections of real clients and servers, which `src/test/python/capture.py` recorded. `-Drewrite` writes the expected texts.
+final class CapturedTrafficTest {
+    private static final Path FOLDER = Path.of("src/test/resources/dev/ordeal/virtual/protocol");
+
+    private record Write(boolean isFromClient, ByteBuffer bytes) {
+        Write part(int from, int to) {
+            return new Write(isFromClient, bytes.slice(from, to - from));
+        }
+
+        int length() {
+            return bytes.limit();
+        }
+    }
+
+    static List<String> captures() throws IOException {
+        try (Stream<Path> files = Files.list(FOLDER)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".traffic"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static List<Write> writes(String capture) throws IOException {
+        return Files.readAllLines(FOLDER.resolve(capture)).stream()
+                .map(line ->
+                        new Write(
+                                line.startsWith(">"),
+                                ISO_8859_1.encode(
+                                        URLDecoder.decode(line.substring(2), ISO_8859_1))))
+                .toList();
+    }
+
+    private static List<String> decode(List<Write> writes) {
+        ConnectionDecoder decoder = new ConnectionDecoder();
+        List<Decoded> found = new ArrayList<>();
+        writes.forEach(write ->
+                found.addAll(
+                        decoder.decode(write.isFromClient, Input.bytes(write.bytes.duplicate()))));
+        found.addAll(decoder.serverClosed());
+        return found.stream().map(CapturedTrafficTest::line).toList();
+    }
+
+    private static String line(Decoded decoded) {
+        return switch (decoded) {
+            case Decoded.Request(var name, var text, var purpose) ->
+                    purpose + " [" + name + "] " + text;
+            case Decoded.Response(var text, var failed) -> (failed ? "  failed: " : "  ") + text;
+            case Decoded.Credential(var value) -> "credential " + value;
+        };
+    }
+
+    @ParameterizedTest
+    @MethodSource("captures")
+    void realTrafficIsDecoded(String capture) throws IOException {
+        Path expected = FOLDER.resolve(capture.replace(".traffic", ".txt"));
+        if (System.getProperty("rewrite") != null) {
+            Files.write(expected, decode(writes(capture)));
+        }
+        assertThat(decode(writes(capture))).isNotEmpty().isEqualTo(Files.readAllLines(expected));
+    }
+
+    @ParameterizedTest
+    @MethodSource("captures")
+    void aCutAtAnyByteChangesNothing(String capture) throws IOException {
+        List<Write> writes = writes(capture);
+        List<String> expected = decode(writes);
+        List<Write> singleBytes = new ArrayList<>();
+        for (Write write : writes) {
+            IntStream.range(0, write.length())
+                    .forEach(at -> singleBytes.add(write.part(at, at + 1)));
+        }
+        assertThat(decode(singleBytes)).isEqualTo(expected);
+        int longest = writes.stream().mapToInt(Write::length).max().orElseThrow();
+        for (int offset = 1; offset < longest; offset++) {
+            List<Write> halves = new ArrayList<>();
+            for (Write write : writes) {
+                halves.add(write.part(0, offset % write.length()));
+                halves.add(write.part(offset % write.length(), write.length()));
+            }
+            assertThat(decode(halves)).as("cut at %s", offset).isEqualTo(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("captures")
+    void damagedTrafficNeverThrowsAndGivesBoundedTexts(String capture) throws IOException {
+        Random random = new Random(1);
+        List<Write> intact = writes(capture);
+        for (int round = 0; round < 300; round++) {
+            List<Write> writes = new ArrayList<>(intact);
+            int index = random.nextInt(writes.size());
+            byte[] bytes = Input.bytes(writes.get(index).bytes.duplicate());
+            for (int changes = 1 << random.nextInt(8); changes > 0; changes--) {
+                bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+            }
+            writes.set(index, new Write(writes.get(index).isFromClient, ByteBuffer.wrap(bytes)));
+            assertThat(decode(writes)).allMatch(line -> line.length() < 2 * Texts.MAX_TEXT);
+        }
+    }
+
+    @Test
+    void randomBytesAreNoProtocol() {
+        Random random = new Random(1);
+        for (int round = 0; round < 5_000; round++) {
+            List<Write> writes = new ArrayList<>();
+            for (int i = 0; i < 4; i++) {
+                byte[] bytes = new byte[random.nextInt(400)];
+                random.nextBytes(bytes);
+                writes.add(new Write(random.nextBoolean(), ByteBuffer.wrap(bytes)));
+            }
+            assertThat(decode(writes)).isEmpty();
+        }
+    }
+
+    @Test
+    void anInlineCommandIsRespOnlyWithItsCarriageReturn() {
+        assertThat(decode(List.of(new Write(true, UTF_8.encode("GET last\r\n")))))
+                .containsExactly("WORK [GET last] GET last");
+        assertThat(decode(List.of(new Write(true, UTF_8.encode("GET last\n"))))).isEmpty();
+    }
+
+    @Test
+    void decodingContinuesAfterAHugeValue() {
+        Write all =
+                new Write(
+                        true,
+                        UTF_8.encode(
+                                "*2\r\n$4\r\nECHO\r\n$3000000\r\n"
+                                        + "x".repeat(3_000_000)
+                                        + "\r\n*1\r\n$4\r\nEXEC\r\n"));
+        assertThat(
+                        decode(
+                                List.of(
+                                        all.part(0, 1_500_000),
+                                        all.part(1_500_000, 2_000_000),
+                                        all.part(2_000_000, all.length()))))
+                .hasSize(2)
+                .endsWith("WORK [EXEC] EXEC")
+                .isEqualTo(decode(List.of(all)));
+    }
+}
