@@ -2,6 +2,7 @@ package dev.ordeal.checker;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
+import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.linear.Descriptions;
 import java.util.ArrayList;
@@ -25,6 +26,9 @@ final class Assumptions {
         int succeeded = 0;
         int refused = 0;
         for (int i = 0; i < history.size(); i++) {
+            if (history.f(i).startsWith(Operation.OF_CHECK)) {
+                continue;
+            }
             all[history.fId(i)]++;
             if (history.outcome(i) == Outcome.OK) {
                 ok[history.fId(i)]++;

@@ -40,7 +40,11 @@ final class TestCommands {
         boolean hasLoad = false;
         boolean hasResult = false;
         int unknown = 0;
-        for (Operation command : history.operations()) {
+        List<Operation> commands =
+                history.operations().stream()
+                        .filter(command -> !command.f().startsWith(Operation.OF_CHECK))
+                        .toList();
+        for (Operation command : commands) {
             boolean isOfLoad =
                     command.invokedNanos() >= loadBegan && command.invokedNanos() < loadEnded;
             hasLoad |= isOfLoad;
@@ -60,7 +64,8 @@ final class TestCommands {
                                 "no test of the load came to a result: run longer, or with fewer faults");
         String valid =
                 "%s passed, %s could not tell"
-                        .formatted(Descriptions.many(history.size() - unknown, "command"), unknown);
+                        .formatted(
+                                Descriptions.many(commands.size() - unknown, "command"), unknown);
         return Finding.of(
                 NAME,
                 List.copyOf(firstFailures.values()),

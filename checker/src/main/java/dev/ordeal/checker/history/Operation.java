@@ -29,6 +29,9 @@ public record Operation(
     /// The return time of an operation that may still take effect.
     public static final long NEVER = Long.MAX_VALUE;
 
+    /// Begins the `f` of the reads of a declared check. No described operation can have such a name.
+    public static final String OF_CHECK = "check:";
+
     /// Whether an operation changes nothing: a read, or a transaction that only reads.
     public static boolean reads(String f, @Nullable Object argument) {
         return switch (f) {

@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// @param settle the pause before these, in which queued work gets done
 /// @param pace of commands; null: these are operations on keys, at the pace of the run
 public record OwnLoad(
-        List<Kind> first, List<Kind> load, List<Kind> last, Duration settle, @Nullable Pace pace) {
+        List<Kind> first,
+        List<Kind> load,
+        List<Kind> last,
+        Duration settle,
+        @Nullable Pace pace,
+        FinalChecks checks) {
     /// The names of such workloads.
     public static final String OPERATIONS = "operations";
 
@@ -27,6 +32,20 @@ public record OwnLoad(
         first = List.copyOf(first);
         load = List.copyOf(load);
         last = List.copyOf(last);
+    }
+
+    /// A workload without checks of the user.
+    public OwnLoad(
+            List<Kind> first,
+            List<Kind> load,
+            List<Kind> last,
+            Duration settle,
+            @Nullable Pace pace) {
+        this(first, load, last, settle, pace, FinalChecks.NONE);
+    }
+
+    public OwnLoad with(FinalChecks others) {
+        return new OwnLoad(first, load, last, settle, pace, others);
     }
 
     /// A kind of operation.

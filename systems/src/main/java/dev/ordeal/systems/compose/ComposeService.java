@@ -4,6 +4,7 @@ import dev.ordeal.systems.image.ImageSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -141,6 +142,10 @@ public final class ComposeService {
     /// Puts a directory on its disk with all that it has, be that from the image or from the user.
     public void addVolume(String directory) {
         ServiceMount.putOnDisk(directory, mounts);
+    }
+
+    public Map<String, String> environment() {
+        return Collections.unmodifiableMap(environment);
     }
 
     private int count() {

@@ -11,9 +11,26 @@ import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 
-/// How clients log in to the database at a node's client port.
-public record Database(Driver driver, String name, String user, String password) {
+/// How clients log in to a database.
+///
+/// @param location null: it is at the client port of their node
+public record Database(
+        Driver driver, String name, String user, String password, @Nullable Location location) {
+    /// Finds a service, whose container may get another address when it restarts.
+    public interface Location {
+        Address address() throws IOException;
+    }
+
+    public Database(Driver driver, String name, String user, String password) {
+        this(driver, name, user, password, null);
+    }
+
+    public Database at(Location other) {
+        return new Database(driver, name, user, password, other);
+    }
+
     public enum Driver {
         POSTGRESQL("postgresql", "42.7.4", "BSD-2-Clause", "org.postgresql.Driver"),
         /// Also for MySQL.
@@ -37,7 +54,8 @@ public record Database(Driver driver, String name, String user, String password)
     }
 
     /// A connection that commits nothing by itself.
-    Connection connect(Address server) throws IOException, SQLException {
+    Connection connect(Address node) throws IOException, SQLException {
+        Address server = location == null ? node : location.address();
         Properties properties = new Properties();
         properties.putAll(Map.of("user", user, "password", password));
         properties.putAll(

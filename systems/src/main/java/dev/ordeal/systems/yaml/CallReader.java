@@ -79,6 +79,16 @@ record CallReader(
         return Optional.of(call);
     }
 
+    /// The query of a check, which cannot change anything.
+    SqlCall query(Section check, String key) {
+        String query = check.text(key);
+        checkStatements(check, key, List.of(query));
+        whyUnknown(Variables.namesIn(query), name, variables)
+                .ifPresent(why -> check.problem(key, why));
+        return new SqlCall(
+                List.of("SET TRANSACTION READ ONLY", query), SqlCall.Shape.ROWS, List.of());
+    }
+
     /// Adds a problem for each part of a request that has an unknown placeholder.
     static void requireKnown(Section request, String name, Collection<String> variables) {
         Stream.of("http", "headers", "basic_auth", "body", "form")
@@ -181,6 +191,9 @@ record CallReader(
                             .filter(usual -> rules.stream().noneMatch(usual::hasSameResponses))
                             .toList());
         }
+        if (operation.has("each") && !operation.has("absent")) {
+            rules.add(new Statuses.Rule("404", "", Statuses.Meaning.ABSENT));
+        }
         if (isConditional()) {
             operation.refuse(
                     "absent",
@@ -207,7 +220,7 @@ record CallReader(
                 operation.optionalText("version").orElse(""));
     }
 
-    private SqlCall sql(Section operation, List<String> statements) {
+    private void checkStatements(Section operation, String key, List<String> statements) {
         for (String statement : statements) {
             boolean quotesVariable =
                     SQL_TEXT.matcher(statement)
@@ -215,7 +228,7 @@ record CallReader(
                             .anyMatch(text -> !Variables.namesIn(text.group()).isEmpty());
             if (quotesVariable) {
                 operation.problem(
-                        "sql",
+                        key,
                         "a placeholder is a parameter of the statement: leave out the quotes around it, or write {{…}} for the text itself");
             }
             if (!name.equals(Operations.SETUP)
@@ -223,10 +236,14 @@ record CallReader(
                             .matcher(SQL_TEXT.matcher(statement).replaceAll(""))
                             .find()) {
                 operation.problem(
-                        "sql",
+                        key,
                         "the statements of an operation are one transaction: leave out begin, commit and rollback");
             }
         }
+    }
+
+    private SqlCall sql(Section operation, List<String> statements) {
+        checkStatements(operation, "sql", statements);
         List<String> refused = new ArrayList<>(operation.oneOrMore("refused"));
         if (!refused.stream().allMatch(it -> it.matches("[0-9A-Z]{2,5}|" + SqlCall.NO_ROWS))) {
             operation.problem(

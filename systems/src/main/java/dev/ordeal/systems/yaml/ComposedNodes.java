@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.docker.EngineAddress;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
+import dev.ordeal.systems.compose.ComposeFile;
 import dev.ordeal.systems.fetch.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ final class ComposedNodes extends ForeignNodes {
     private static final Duration LONG = Duration.ofMinutes(10);
 
     private final List<Path> files;
+    private final List<String> without;
     private final Path folder;
 
     /// The names of the nodes' services, n1 first.
@@ -40,6 +42,7 @@ final class ComposedNodes extends ForeignNodes {
     ComposedNodes(ComposeSection compose, Path here, List<Port> ports) {
         super(here);
         this.files = compose.files();
+        this.without = compose.without();
         this.folder =
                 files.isEmpty()
                         ? here
@@ -156,6 +159,41 @@ final class ComposedNodes extends ForeignNodes {
                             : new Address(service(node), port.number()));
         }
         return addresses;
+    }
+
+    ComposeFile readFile() {
+        return ComposedServices.read(files, without);
+    }
+
+    /// A port of any service: where it is published, or else at the container's own address, which a Linux host reaches.
+    Address address(String service, int port) throws IOException {
+        String container =
+                docker(
+                                "ps",
+                                "-q",
+                                "--filter",
+                                "label=com.docker.compose.project=" + project,
+                                "--filter",
+                                "label=com.docker.compose.service=" + service)
+                        .lines()
+                        .findFirst()
+                        .orElseThrow(() -> new IOException("service " + service + " does not run"));
+        Optional<String> published =
+                docker("port", container)
+                        .lines()
+                        .filter(line -> line.startsWith(port + "/tcp"))
+                        .findFirst();
+        if (published.isPresent()) {
+            return new Address(
+                    "127.0.0.1", Integer.parseInt(published.get().replaceFirst(".*:", "")));
+        }
+        String addresses =
+                docker(
+                        "inspect",
+                        "--format",
+                        "{{range .NetworkSettings.Networks}}{{.IPAddress}} {{end}}",
+                        container);
+        return new Address(addresses.strip().replaceFirst(" .*", ""), port);
     }
 
     /// The port of this machine, or 0.

@@ -1,10 +1,8 @@
 package dev.ordeal.systems.yaml;
 
-import dev.ordeal.checker.Judge;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.outside.OutsideServices;
-import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.LogRules;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -57,7 +55,8 @@ final class Description {
     final LogRules logRules;
     final Promises promises;
     final List<ServiceReader.Chore> chores;
-    final List<CheckProgram> checks;
+    final ChecksSection checks;
+    final @Nullable DatabaseSection database;
     final @Nullable DescribedImage image;
 
     /// @throws InvalidSystemException with all problems of the file
@@ -100,11 +99,12 @@ final class Description {
         }
         commands = new UserCommands(here, Settings.read(all, chosen));
         composed = compose == null ? null : new ComposedServices(compose);
+        List<ServiceDescription> described;
         if (composed != null) {
             ServiceReader reader = new ServiceReader(all, all, "", commands);
             attached = null;
             HttpTarget.read(all).ifPresent(target -> target.requireAmong(composed.names()));
-            services = composed.describe(reader.ports, reader.ready());
+            described = composed.describe(reader.ports, reader.ready());
             links = LinkRouting.NONE;
             leaders = reader.leaders().orElse(null);
             led = composed.called();
@@ -112,7 +112,7 @@ final class Description {
         } else if (all.section("services").isPresent()) {
             NamedServices named = new NamedServices(all, commands);
             attached = null;
-            services = named.all;
+            described = named.all;
             links = LinkRouting.NONE;
             leaders = named.leaders;
             led = List.of(named.led);
@@ -123,7 +123,7 @@ final class Description {
             int count = attached == null ? startedNodes() : attached.count();
             LaunchTemplate launch = reader.launch(Map.of());
             links = reader.links();
-            services =
+            described =
                     List.of(
                             new ServiceDescription(
                                     "", count, reader.ports, launch, reader.ready(), List.of()));
@@ -131,12 +131,15 @@ final class Description {
             led = List.of("");
             chores = reader.chores();
         }
+        database = DatabaseSection.read(all, described, attached, composed).orElse(null);
+        services =
+                database == null ? described : described.stream().map(database::withPort).toList();
         nodes = services.stream().mapToInt(ServiceDescription::count).sum();
         outside = OutsideSection.read(all, services);
 
         load = new LoadDescription(all, here, clientServices());
         logRules = all.section("log").map(Description::logRules).orElse(LogRules.USUAL);
-        checks = checks();
+        checks = new ChecksSection(all, here, load, outside.names());
         image =
                 all.section("docker")
                         .map(section -> DescribedImage.read(section, here))
@@ -215,31 +218,6 @@ final class Description {
                                             + " is for nodes that Ordeal starts, and these it does not: leave it out, or attach and compose"));
         }
         return foreign;
-    }
-
-    private List<CheckProgram> checks() {
-        return List.copyOf(
-                all.map(
-                                "checks",
-                                (map, check) -> {
-                                    if (!check.matches("[a-z][a-z0-9-]*")) {
-                                        map.problem(
-                                                check,
-                                                "a check is named with small letters, digits and dashes, not \"%s\""
-                                                        .formatted(check));
-                                    } else if (Judge.isTaken(check)) {
-                                        map.problem(
-                                                check,
-                                                "there is already a check named %s: rename yours"
-                                                        .formatted(check));
-                                    }
-                                    return new CheckProgram(
-                                            check,
-                                            Template.program(map.texts(check)),
-                                            here,
-                                            OldChecks.form(all, load).orElse(null));
-                                })
-                        .values());
     }
 
     private void oneOf(String first, String second) {

@@ -7,7 +7,6 @@ import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.operations.BuiltIn;
 import dev.ordeal.systems.operations.Call;
-import dev.ordeal.systems.operations.Database;
 import dev.ordeal.systems.operations.DescribedOperation;
 import dev.ordeal.systems.operations.Flow;
 import dev.ordeal.systems.operations.SessionRules;
@@ -22,13 +21,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The keys `operations` and `database`.
+/// The key `operations`.
 final class Operations {
     /// Carried out once, before all others, and not recorded.
     static final String SETUP = TestedSystem.SETUP;
@@ -51,7 +51,6 @@ final class Operations {
     private final List<OwnLoad.Kind> last = new ArrayList<>();
 
     final Map<String, DescribedOperation> byName;
-    final @Nullable Database database;
 
     /// @param claimed the workloads under `claims`
     /// @param clientServices the names of the services with a client port
@@ -62,7 +61,7 @@ final class Operations {
         hasClient = file.has("client") || file.has("client_of");
         sessions = new SessionReader(file);
         byName = file.map("operations", this::operation);
-        database = file.section("database").map(Operations::database).orElse(null);
+
         if (byName.values().stream()
                 .anyMatch(it -> it.call() instanceof SqlCall || it.ifAbsent() instanceof SqlCall)) {
             file.require("database");
@@ -103,7 +102,11 @@ final class Operations {
                         .map(SqlCall.class::isInstance)
                         .distinct()
                         .count();
-        if (protocols > 1 && byName.values().stream().anyMatch(it -> it.service().isEmpty())) {
+        boolean hasSqlService =
+                file.isMap("database") && file.section("database").orElseThrow().has("service");
+        if (protocols > 1
+                && !hasSqlService
+                && byName.values().stream().anyMatch(it -> it.service().isEmpty())) {
             file.problem(
                     "operations", "there are both http and sql: give each operation its service");
         }
@@ -118,14 +121,16 @@ final class Operations {
     /// Reads a further request or query, which can use what the operations keep.
     CallReader reader(String name, Collection<String> moreVariables) {
         return sessions.reader(
-                name,
-                Set.of(),
-                Stream.concat(Stream.of("key", OwnLoad.VALUE), moreVariables.stream()).toList());
+                name, Set.of(), Stream.concat(Stream.of("key"), moreVariables.stream()).toList());
     }
 
-    /// The names of the kept values that an operation has in the history.
-    Set<String> kept(String operation) {
-        return sessions.kept(operation);
+    /// Whether a check's placeholder has another value for each key.
+    boolean isOfKey(String variable) {
+        return variable.equals("key") || sessions.keyValues("").contains(variable);
+    }
+
+    boolean isOfClient(String variable) {
+        return variable.equals(Variables.CLIENT) || sessions.sessionValues().contains(variable);
     }
 
     Optional<SessionRules> sessionRules() {
@@ -324,16 +329,33 @@ final class Operations {
         return new OwnLoad.Drawn.OtherKey();
     }
 
-    private static Database database(Section section) {
-        section.require("driver");
-        Database database =
-                new Database(
-                        section.choice("driver", Database.Driver.class)
-                                .orElse(Database.Driver.POSTGRESQL),
-                        section.text("name"),
-                        section.text("user"),
-                        section.optionalText("password").orElse(""));
-        section.nothingElse();
-        return database;
+    private Stream<OwnLoad.Kind> kinds() {
+        return Stream.of(first, load, last).flatMap(List::stream);
+    }
+
+    /// The names of the operations that the workload `operations` sends.
+    List<String> planned() {
+        return kinds().map(OwnLoad.Kind::name).distinct().toList();
+    }
+
+    List<String> drawnBy(String operation) {
+        return kinds().filter(kind -> kind.name().equals(operation))
+                .flatMap(kind -> kind.values().keySet().stream())
+                .toList();
+    }
+
+    /// The names of the values that the history has for an acknowledged operation, without its key.
+    Set<String> valuesOf(String operation) {
+        Set<String> names = new TreeSet<>(drawnBy(operation));
+        names.addAll(sessions.kept(operation));
+        if (kinds().anyMatch(kind -> kind.name().equals(operation) && kind.takesValue())) {
+            names.add(OwnLoad.VALUE);
+        }
+        return names;
+    }
+
+    /// Adds the query or request of a check.
+    void addRead(String name, Call call, Section check) {
+        byName.put(name, new DescribedOperation(call, null, service(check, call), false, false));
     }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -40,7 +41,9 @@ final class RoutingClient implements Client {
         described =
                 new DescribedClient(
                         description.load.operations.byName,
-                        description.load.operations.database,
+                        description.database == null
+                                ? null
+                                : description.database.seenFrom(node, description),
                         node.address(TestedSystem.CLIENT),
                         sessions,
                         process);
@@ -61,6 +64,12 @@ final class RoutingClient implements Client {
 
     @Override
     public Completion invoke(Operation operation, Duration timeout) throws Exception {
+        String route = description.checks.routesByRead.get(operation.f());
+        if (route != null) {
+            return Completion.saw(
+                    new ObjectMapper()
+                            .convertValue(description.outside.effects(route), List.class));
+        }
         Tests tests = description.load.tests;
         if (tests != null && tests.commands.containsKey(operation.f())) {
             return new TestClient(tests, description.commands, node).invoke(operation, timeout);

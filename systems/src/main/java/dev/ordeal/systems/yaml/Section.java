@@ -79,6 +79,8 @@ public final class Section {
             invariants.NAME: {one_value: 'leads in term (\\d+)'}
             checks: {stock: [python3, stock.py]}
             checks.stock: [python3, stock.py]
+            checks.stock.where: {/state: paid}
+            checks.stock.unique: [/event, /seat]
             leader: "http://{ip}:{client}/leader"
             members: {list: "http://{ip}:{client}/members", add: …, remove: …}
             members.list: "http://{ip}:{client}/members"

@@ -97,6 +97,10 @@ final class SessionReader {
         http.nothingElse();
     }
 
+    Set<String> sessionValues() {
+        return keptBy(logins);
+    }
+
     boolean isLogin(String operation) {
         return logins.contains(operation);
     }

@@ -29,7 +29,6 @@ import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.DescribedSystem;
 import dev.ordeal.systems.fetch.Commands;
-import dev.ordeal.systems.operations.Database;
 import dev.ordeal.systems.operations.DescribedOperation;
 import dev.ordeal.systems.operations.Sessions;
 import java.io.IOException;
@@ -274,7 +273,7 @@ class YamlSystem extends DescribedSystem
 
     @Override
     public List<CheckProgram> checkPrograms() {
-        return description.checks;
+        return List.copyOf(description.checks.programs);
     }
 
     @Override
@@ -357,7 +356,8 @@ class YamlSystem extends DescribedSystem
 
     @Override
     public Optional<OwnLoad> ownLoad(String workload) {
-        return Optional.ofNullable(description.load.ownLoads.get(workload));
+        return Optional.ofNullable(description.load.ownLoads.get(workload))
+                .map(own -> description.checks.addTo(workload, own));
     }
 
     @Override
@@ -376,8 +376,8 @@ class YamlSystem extends DescribedSystem
 
     @Override
     public List<Download> clientLibraries() {
-        Database database = description.load.operations.database;
-        return database == null ? List.of() : List.of(database.driver().download());
+        DatabaseSection database = description.database;
+        return database == null ? List.of() : List.of(database.login().driver().download());
     }
 
     private TestedSystem other() {

@@ -118,7 +118,7 @@ final class DescriptionTest {
                 file(
                         GOOD
                                 + "checks: {stock: [a]}\noperations: {buy: {weight: 1}, list: {http: GET /}}\n");
-        assertThat(Description.read(newer).checks.getFirst().oldForm())
+        assertThat(Description.read(newer).checks.programs.getFirst().oldForm())
                 .isEqualTo(new CheckProgram.OldForm(List.of("list"), List.of("operations")));
         assertThat(problems(GOOD + "checks: {queue: [a], Stock: [a], record: [a], mine: b}\n"))
                 .containsExactly(
@@ -167,8 +167,8 @@ final class DescriptionTest {
                         "volumes: 3",
                         "ordeal.yaml:2: there is no key \"volumes\": correct it or leave it out;"
                                 + " there are name, settings, services, http, ports, attach, compose, nodes, start, environment,"
-                                + " files, stop_signal, stop_grace_period, links, ready, leader, members, chores, outside, client_of, client, claims,"
-                                + " lacks, operations, database, settle, tests, log, checks, docker, inherit, tolerates, invariants"),
+                                + " files, stop_signal, stop_grace_period, links, ready, leader, members, chores, database, outside, client_of, client, claims,"
+                                + " lacks, operations, settle, tests, log, checks, docker, inherit, tolerates, invariants"),
                 Arguments.of(
                         "{client: 8000, peer: 9000}",
                         "{peer: 9000}",

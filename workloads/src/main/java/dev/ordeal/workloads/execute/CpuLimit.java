@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.execute;
 
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -60,7 +61,8 @@ final class CpuLimit implements AutoCloseable {
                         * (3
                                 + plan.spec().time().toSeconds() / 10.0
                                 + plan.plan().strikes().size() / 6.0
-                                + plan.plan().arrivals().size() / 200.0);
+                                + plan.plan().arrivals().size() / 200.0
+                                + Patience.of(plan.spec()).longest().toMinutes() / 5.0);
     }
 
     /// Watches the next run of this JVM until it is closed.

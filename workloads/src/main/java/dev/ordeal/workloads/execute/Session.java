@@ -18,17 +18,18 @@ import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.site.ResultsSite;
+import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Runner;
-import dev.ordeal.workloads.session.CheckPrograms;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.RunOrigin;
+import dev.ordeal.workloads.session.UserChecks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -197,8 +198,14 @@ public final class Session {
         isAdapted = true;
         writeFacts(originNanos);
         Folders.write(directory.plan(), PlanJson.write(scenario));
-        CheckPrograms.write(directory, scenario.spec().checkPrograms());
+        UserChecks.write(directory, scenario.spec());
         RunOrigin.write(directory.path(), scenario.spec());
+    }
+
+    /// Replaces the plan of the record, before it runs again.
+    void replan(Scenario other) {
+        scenario = other;
+        Folders.write(directory.plan(), PlanJson.write(scenario));
     }
 
     /// Hands `driver` a runner that writes the history of this record.
@@ -206,6 +213,10 @@ public final class Session {
         try (HistoryWriter history = new HistoryWriter(directory.history())) {
             adaptTo(cluster, originNanos);
             Runner runner = runner(scenario, cluster, history, originNanos);
+            if (!Patience.of(scenario.spec()).ofPrograms().isZero()) {
+                runner.readForChecksOf(
+                        scenario, draft -> UserChecks.runPrograms(directory, draft::writeTo));
+            }
             Runnable endOfWatching = watcher.watch(time, runner);
             try {
                 driver.accept(runner);
@@ -225,6 +236,7 @@ public final class Session {
                         history,
                         originNanos,
                         plan.rules().startTimeout());
+        runner.readForChecksOf(plan, null);
         if (plan.spec().stopOnViolation()) {
             runner.stopAtViolationOf(plan.checks());
         }
@@ -325,6 +337,7 @@ public final class Session {
         if (spec.needs(Control.POWER)) {
             system.flatMap(TestedSystem::lateSync).ifPresent(all::add);
         }
+        Patience.whyNone(spec).ifPresent(all::add);
         return all;
     }
 }

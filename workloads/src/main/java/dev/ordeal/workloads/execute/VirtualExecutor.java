@@ -3,6 +3,7 @@ package dev.ordeal.workloads.execute;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -12,12 +13,13 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.session.CheckPrograms;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.RunInputs;
+import dev.ordeal.workloads.session.UserChecks;
 import dev.ordeal.workloads.sim.Coverage;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -36,6 +38,16 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
 
     @Override
     public Outcome run(Scenario plan) {
+        Outcome outcome = runOnce(plan);
+        return outcome.cut() == null
+                ? LateWork.pending(outcome.judgement().findings())
+                        .flatMap(missing -> Patience.longer(plan))
+                        .map(this::run)
+                        .orElse(outcome)
+                : outcome;
+    }
+
+    private Outcome runOnce(Scenario plan) {
         SimulatedJvm jvm = SimulatedJvm.idleOrNew(LiveClusters.options(plan));
         try {
             Outcome.Cut cut = attempt(jvm, plan).orElse(null);
@@ -108,7 +120,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
         directory.write(
                 Session.facts(judged, 0, OffsetDateTime.now(ZoneId.systemDefault()), "", List.of())
                         .inSearch());
-        CheckPrograms.write(directory, programs);
+        UserChecks.write(directory, plan.spec());
         RecordDigests.write(directory);
         RunRecord record = JudgedRun.record(directory);
         History history = record.history();

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.execute;
 
+import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
@@ -9,6 +10,7 @@ import dev.ordeal.nemesis.jvm.ContainerNotes;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
@@ -28,6 +30,9 @@ final class VirtualRecording {
     private final Session session;
     private final RunDirectory directory;
     private final Cancellation cancellation;
+
+    /// The note on why the plan has a longer pause than at first, if it has.
+    private List<String> lateWork = List.of();
 
     VirtualRecording(Session session, Cancellation cancellation) {
         this.session = session;
@@ -50,7 +55,29 @@ final class VirtualRecording {
                         debugging == null
                                 ? SimulatedJvm.idleOrNew(options())
                                 : SimulatedJvm.start(options(), debugging));
-        return confirmed(run, judge());
+        return afterLateWork(run);
+    }
+
+    /// While a check program misses nothing but work, runs the plan again with a longer pause before the operations of the end.
+    private JudgedRun afterLateWork(@Nullable RepeatedRun run) {
+        JudgedRun judged = judge();
+        Scenario plan = session.plan();
+        Optional<String> missing = LateWork.pending(judged.judgement().findings());
+        Optional<Scenario> longer = Patience.longer(plan);
+        if (run == null || cancellation.isCancelled() || missing.isEmpty() || longer.isEmpty()) {
+            return confirmed(run, judged);
+        }
+        session.notes.accept(
+                "seed %s: this may be late, running again with a longer wait: %s"
+                        .formatted(plan.spec().seed(), missing.get()));
+        lateWork =
+                List.of(
+                        LateWork.note(
+                                longer.get().rules().settle(),
+                                Patience.settle(plan.spec(), plan.rules()),
+                                missing.get()));
+        session.replan(longer.get());
+        return afterLateWork(runIn(SimulatedJvm.idleOrNew(options())));
     }
 
     /// @return null if the run was cancelled or exceeded its limit, so that its record is cut
@@ -156,6 +183,7 @@ final class VirtualRecording {
         DiskNotes.kind(session.plan()).ifPresent(sentences::add);
         ChangedFiles.sentence(directory.nodes()).ifPresent(sentences::add);
         sentences.addAll(new ContainerNotes(directory.nodes()).sentences());
+        sentences.addAll(lateWork);
         sentences.addAll(more);
         session.writeFacts(0, sentences);
     }

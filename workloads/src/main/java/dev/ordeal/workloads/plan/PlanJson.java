@@ -344,6 +344,8 @@ public final class PlanJson {
         }
         if (scenario.rules().equals(RunRules.DEFAULT)) {
             tree.remove("rules");
+        } else if (scenario.rules().settle().isZero()) {
+            tree.withObjectProperty("rules").remove("settle");
         }
         return tree;
     }
@@ -404,6 +406,9 @@ public final class PlanJson {
         plan.putIfAbsent("demands", JSON.createArrayNode());
         plan.putIfAbsent("generatedDemands", NullNode.instance);
         plan.putIfAbsent("rules", JSON.valueToTree(RunRules.DEFAULT));
+        if (plan.path("rules") instanceof ObjectNode rules) {
+            rules.putIfAbsent("settle", JSON.valueToTree(Duration.ZERO));
+        }
         if (plan.path("spec") instanceof ObjectNode spec) {
             OptionsJson.complete(spec);
         }

@@ -11,8 +11,12 @@ import java.util.stream.Stream;
 /// @param ignoredChecks the names of the checks that do not judge the run
 /// @param allowedFailures the expected failures of nodes, as texts or patterns of [LogRules]
 /// @param startTimeout how long the nodes may take to start; they get more time while they make progress
+/// @param settle a longer pause before the reads of the end, for a description that has no `settle`; zero: none
 public record RunRules(
-        List<String> ignoredChecks, List<String> allowedFailures, Duration startTimeout) {
+        List<String> ignoredChecks,
+        List<String> allowedFailures,
+        Duration startTimeout,
+        Duration settle) {
     public static final RunRules DEFAULT =
             new RunRules(List.of(), List.of(), ClusterSpec.START_TIMEOUT);
 
@@ -22,18 +26,27 @@ public record RunRules(
         allowedFailures = new LogRules(List.of(), allowedFailures).allowed();
     }
 
+    public RunRules(
+            List<String> ignoredChecks, List<String> allowedFailures, Duration startTimeout) {
+        this(ignoredChecks, allowedFailures, startTimeout, Duration.ZERO);
+    }
+
     /// Adds checks to the ignored ones.
     public RunRules ignoring(List<String> checks) {
-        return new RunRules(union(ignoredChecks, checks), allowedFailures, startTimeout);
+        return new RunRules(union(ignoredChecks, checks), allowedFailures, startTimeout, settle);
     }
 
     /// Adds failures to the allowed ones.
     public RunRules allowing(List<String> failures) {
-        return new RunRules(ignoredChecks, union(allowedFailures, failures), startTimeout);
+        return new RunRules(ignoredChecks, union(allowedFailures, failures), startTimeout, settle);
     }
 
     public RunRules withStartTimeout(Duration timeout) {
-        return new RunRules(ignoredChecks, allowedFailures, timeout);
+        return new RunRules(ignoredChecks, allowedFailures, timeout, settle);
+    }
+
+    public RunRules withSettle(Duration pause) {
+        return new RunRules(ignoredChecks, allowedFailures, startTimeout, pause);
     }
 
     private static List<String> union(List<String> first, List<String> second) {

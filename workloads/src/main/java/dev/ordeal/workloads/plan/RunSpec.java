@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.FinalChecks;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.RepeatedRequests;
@@ -282,6 +283,7 @@ public record RunSpec(
         }
         checks.add(cluster == ClusterKind.SIM ? "invariants" : "nodes");
         checkPrograms().forEach(program -> checks.add(program.name()));
+        finalChecks().declared().forEach(check -> checks.add(check.name()));
         return checks;
     }
 
@@ -303,6 +305,10 @@ public record RunSpec(
                 .map(cluster::running)
                 .map(it -> it.services(nodes))
                 .orElseGet(() -> Services.numbered(nodes, List.of()));
+    }
+
+    public FinalChecks finalChecks() {
+        return workload.own().map(OwnLoad::checks).orElse(FinalChecks.NONE);
     }
 
     /// The checks that are programs of the user.

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run;
 
+import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
@@ -38,6 +39,9 @@ final class Clients implements AutoCloseable {
 
     /// The cluster counts as down after this many failures for each client, without an answer to any.
     private static final int FAILURES_OF_OUTAGE = 3;
+
+    /// The query of a check may scan a table, after logging in.
+    private static final Duration MORE_FOR_CHECKS = Duration.ofSeconds(5);
 
     private final Scheduler scheduler;
     private final Recorder recorder;
@@ -151,6 +155,12 @@ final class Clients implements AutoCloseable {
         return slots.stream().filter(slot -> slot.free() && slot.node().equals(node)).findFirst();
     }
 
+    /// The client that once had this process number; empty if its node does not have the operation.
+    Optional<ClientSlot> ofProcess(long process, String operation) {
+        return Optional.of(slots.get(Math.floorMod(process, slots.size())))
+                .filter(slot -> cluster.serves(slot.node(), operation));
+    }
+
     boolean hasClientOf(NodeId node) {
         return slots.stream().anyMatch(slot -> slot.node().equals(node));
     }
@@ -174,10 +184,13 @@ final class Clients implements AutoCloseable {
         Consumer<Completion> onOutcome = outcome -> end(call, outcome);
         Consumer<Completion> onAnswer =
                 answer -> scheduler.after(0, () -> retries.after(answer, call, onOutcome));
-        connection.call(
-                operation,
-                Objects.requireNonNullElse(longTimeout, spec.operationTimeout()),
-                onAnswer);
+        connection.call(operation, timeout(operation), onAnswer);
+    }
+
+    private Duration timeout(Operation operation) {
+        return operation.f().startsWith(DeclaredCheck.READ_PREFIX)
+                ? spec.operationTimeout().plus(MORE_FOR_CHECKS)
+                : Objects.requireNonNullElse(longTimeout, spec.operationTimeout());
     }
 
     void waitLonger(Duration timeout) {

@@ -30,6 +30,7 @@ final class Recorder {
     private final Scheduler scheduler;
     private final long originNanos;
     private @Nullable ViolationWatch watch;
+    private @Nullable DraftHistory draft;
     private long lastNanos = Long.MIN_VALUE;
 
     /// @param originNanos the scheduler's time at time 0 of the history
@@ -44,15 +45,29 @@ final class Recorder {
         watch = other;
     }
 
+    /// Sends all events through a draft. Call it before the first one.
+    DraftHistory beginDraft() {
+        draft = new DraftHistory(history);
+        return draft;
+    }
+
     private void log(Consumer<HistoryLog> event) {
-        event.accept(history);
+        log(event, true);
+    }
+
+    private void log(Consumer<HistoryLog> event, boolean isOfRound) {
+        if (draft == null) {
+            event.accept(history);
+        } else {
+            draft.add(event, isOfRound);
+        }
         if (watch != null) {
             watch.add(event);
         }
     }
 
     private void nemesis(NemesisEvent event) {
-        log(it -> it.nemesis(event));
+        log(it -> it.nemesis(event), event instanceof NemesisEvent.PhaseEntered);
     }
 
     /// @param event makes it from its time

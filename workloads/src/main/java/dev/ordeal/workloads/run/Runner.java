@@ -2,6 +2,7 @@ package dev.ordeal.workloads.run;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.LoadAnswers;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -21,8 +22,11 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.workloads.plan.Arrival;
+import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunPlan;
+import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.workload.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +42,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +91,12 @@ public final class Runner {
     private final CompletableFuture<Void> cut = new CompletableFuture<>();
     private final Duration startTimeout;
 
+    /// The pause before the reads of the end.
+    private Duration settle;
+
+    /// Null: no check of the user reads or waits within the run.
+    private @Nullable FinalRounds finalRounds;
+
     private RunPhase phase = RunPhase.START;
     private long loadEndsNanos;
     private @Nullable Duration loadTimeout;
@@ -122,6 +133,7 @@ public final class Runner {
             Duration startTimeout) {
         this.startTimeout = startTimeout;
         this.spec = spec;
+        this.settle = Patience.settle(spec, RunRules.DEFAULT);
         this.workload = spec.workload();
         this.plan = plan;
         this.cluster = cluster;
@@ -135,6 +147,23 @@ public final class Runner {
         this.clients = new Clients(spec, cluster, recorder);
         this.demands = new Demands(workload, clients, plan.demands(), !isSimulated());
         this.strikes = new Strikes(cluster, recorder, plan.strikes(), spec.cluster(), loadOver);
+    }
+
+    /// Lets the user's checks read at the end, and wait for late work. Call it before [#start].
+    ///
+    /// @param programs runs the check programs; null: they judge only the finished run
+    public void readForChecksOf(
+            Scenario scenario, @Nullable Function<DraftHistory, List<Finding>> programs) {
+        settle = Patience.settle(spec, scenario.rules());
+        if (programs != null || !spec.finalChecks().declared().isEmpty()) {
+            finalRounds =
+                    new FinalRounds(
+                            scenario,
+                            cluster,
+                            recorder,
+                            () -> new CheckReads(clients, scheduler, healingNanos()),
+                            programs);
+        }
     }
 
     /// Starts the cluster. Completes when the cluster has answered a change and a read; fails with a [RunException] if it does
@@ -215,6 +244,9 @@ public final class Runner {
 
     /// Ends the clients of a run that was cut. Call it when the scheduler has stopped.
     public void close() {
+        if (finalRounds != null) {
+            finalRounds.close();
+        }
         if (phase != RunPhase.END) {
             leaders.stop();
             clients.close();
@@ -453,27 +485,24 @@ public final class Runner {
     private CompletableFuture<Void> readBack() {
         return until(patience(spec.operationTimeout().toNanos() + SECOND), clients::idle)
                 .thenCompose(idle -> settle())
-                .thenCompose(idle -> {
-                    clients.giveUp();
-                    enter(RunPhase.FINAL);
-                    return until(patience(healingNanos()), finalReads()::advance);
-                })
-                .thenRun(clients::giveUp);
+                .thenRun(clients::giveUp)
+                .thenCompose(settled ->
+                        finalRounds == null
+                                ? finalPhase()
+                                : finalRounds.run(settle, this::finalPhase));
+    }
+
+    private CompletableFuture<Void> finalPhase() {
+        enter(RunPhase.FINAL);
+        return until(patience(healingNanos()), finalReads()::advance).thenRun(clients::giveUp);
     }
 
     /// Gives an application time for its queued work.
-    private CompletableFuture<Boolean> settle() {
-        long nanos =
-                workload.own()
-                        .filter(own -> !own.last().isEmpty())
-                        .map(own -> own.settle().toNanos())
-                        .orElse(0L);
-        if (cluster.sleepsWhenIdle()) {
-            CompletableFuture<Boolean> over = new CompletableFuture<>();
-            var unused = scheduler.after(nanos, () -> over.complete(false));
-            return over;
-        }
-        return until(patience(nanos), () -> false);
+    private CompletableFuture<?> settle() {
+        // Polling is part of the schedule that stored plans repeat.
+        return !cluster.sleepsWhenIdle() && settle.equals(Patience.settle(spec, RunRules.DEFAULT))
+                ? until(patience(settle.toNanos()), () -> false)
+                : FinalRounds.sleep(cluster, settle);
     }
 
     /// Every key is read several times, each time through another client, or through every node that has a client.

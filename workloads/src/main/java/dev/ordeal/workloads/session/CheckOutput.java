@@ -5,16 +5,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.results.record.StoredJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// What a check program has printed: a sentence in its last line, or a JSON object for each violation.
@@ -26,6 +29,13 @@ import java.util.stream.Stream;
 /// An operation is named by the `index` of either of its lines in the history.
 final class CheckOutput {
     private static final int MOST_OF_A_KIND = 3;
+
+    /// The usual words for what waiting must not excuse.
+    private static final Pattern NOT_LATE =
+            Pattern.compile(
+                    "(?i)stale|duplicate|twice|double|more than once|\\b([2-9]|[1-9]\\d+) times");
+
+    private static final Pattern MISSING = Pattern.compile("(?i)\\b(lost|missing|never|not)\\b");
 
     private final String check;
     private final List<String> lines;
@@ -67,17 +77,39 @@ final class CheckOutput {
         return "%s: %.1000s".formatted(check, sentence);
     }
 
+    /// The evidence in its order, and for each piece whether later work may excuse it.
+    ///
     /// @param file from which the history was read
-    List<Evidence> evidence(Path file, History history) throws IOException {
+    Map<Evidence, Boolean> evidence(Path file, History history) throws IOException {
         if (violations.isEmpty()) {
-            return List.of(new Evidence(check, sentence().orElseThrow(), List.of()));
+            return Map.of(
+                    new Evidence(check, sentence().orElseThrow(), List.of()),
+                    !NOT_LATE.matcher(lines.getLast()).find());
         }
         Map<String, Integer> byIndex = operationsByIndex(file, history);
-        Map<String, Integer> counts = new HashMap<>();
-        return violations.stream()
-                .map(violation -> evidence(violation, byIndex))
-                .filter(piece -> counts.merge(piece.kind(), 1, Integer::sum) <= MOST_OF_A_KIND)
-                .toList();
+
+        Map<List<?>, Integer> counts = new HashMap<>();
+        Map<Evidence, Boolean> isMissingWork = new LinkedHashMap<>();
+        for (JsonNode violation : violations) {
+            Evidence piece = evidence(violation, byIndex);
+            boolean waits = violation.path("wait").asBoolean(mayBeLate(violation, piece, history));
+            if (counts.merge(List.of(piece.kind(), waits), 1, Integer::sum) <= MOST_OF_A_KIND) {
+                isMissingWork.put(piece, waits);
+            }
+        }
+        return isMissingWork;
+    }
+
+    /// Operations of the load that contradict each other stay wrong however long the run waits, unless they are a list of lost ones.
+    private static boolean mayBeLate(JsonNode violation, Evidence piece, History history) {
+        String words = violation.path("kind").asText() + " " + violation.path("sentence").asText();
+        long finalPhase = history.enteredNanos(RunPhase.FINAL);
+        boolean isOfLoad =
+                piece.operations().size() > 1
+                        && piece.operations().stream()
+                                .allMatch(
+                                        operation -> history.invokedNanos(operation) < finalPhase);
+        return !NOT_LATE.matcher(words).find() && (!isOfLoad || MISSING.matcher(words).find());
     }
 
     private Evidence evidence(JsonNode violation, Map<String, Integer> byIndex) {

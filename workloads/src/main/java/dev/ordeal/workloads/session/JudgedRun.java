@@ -9,6 +9,7 @@ import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
@@ -81,6 +82,11 @@ public record JudgedRun(
         List<String> notes = new ArrayList<>(facts.reservations());
         notes.addAll(run.history().notes());
         StringBuilder text = new StringBuilder(reported.text());
+        LateWork.noteIn(run.history())
+                .ifPresent(note -> {
+                    notes.add(note);
+                    text.append("Note: ").append(note).append('\n');
+                });
         if (!facts.ofSearch()) {
             directory
                     .expected()
@@ -135,7 +141,7 @@ public record JudgedRun(
                 facts.checks(),
                 expectations,
                 reader.state(),
-                CheckPrograms.of(directory));
+                UserChecks.of(directory));
     }
 
     /// Judges a history from any source with one check.

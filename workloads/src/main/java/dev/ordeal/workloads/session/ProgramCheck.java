@@ -9,7 +9,9 @@ import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.OutputTail;
 import dev.ordeal.nemesis.process.ChildProcesses;
 import dev.ordeal.nemesis.system.CheckProgram;
@@ -30,7 +32,9 @@ import java.util.regex.Pattern;
 
 /// A check that a program of the user decides: exit code 0 is valid, 1 violated, 2 undecided, and what it prints [says why][CheckOutput]. Interpreters also
 /// end with 1 when a program crashes, but they say why on standard error; such an end decides nothing.
-record ProgramCheck(CheckProgram program, Path history) implements Check {
+///
+/// @param patience how long after healing work may be late
+record ProgramCheck(CheckProgram program, Path history, Duration patience) implements Check {
     /// The line that says why a program crashed. Node.js and Java print others after it.
     private static final Pattern CAUSE = Pattern.compile("^(\\S*(Error|Exception)\\b|panic:)");
 
@@ -102,8 +106,15 @@ record ProgramCheck(CheckProgram program, Path history) implements Check {
         if (exit.code() == 1
                 && sentence.isPresent()
                 && (exit.errors().isBlank() || output.namesOperations())) {
-            List<Evidence> evidence = output.evidence(history, operations);
-            return Optional.of(new Verdict.Violated(evidence.getFirst().sentence(), evidence));
+            Map<Evidence, Boolean> isMissingWork = output.evidence(history, operations);
+            LateWork late =
+                    new LateWork(operations, operations.enteredNanos(RunPhase.FINAL), patience);
+            return Optional.of(
+                    late.finding(
+                                    name(),
+                                    List.copyOf(isMissingWork.keySet()),
+                                    piece -> isMissingWork.getOrDefault(piece, false))
+                            .verdict());
         }
         return exit.code() == 2 ? sentence.map(Verdict.Undecided::new) : Optional.empty();
     }

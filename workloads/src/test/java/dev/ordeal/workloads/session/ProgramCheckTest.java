@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Expectations;
+import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.HistoryWriter;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.workloads.plan.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +47,10 @@ final class ProgramCheckTest {
         return new CheckProgram("stock", List.of("sh", "-c", script, "sh"), folder);
     }
 
+    private void store(List<CheckProgram> programs) {
+        UserChecks.write(run, programs, List.of(), new Patience(Duration.ZERO, Duration.ZERO));
+    }
+
     private static Verdict judged(Check check, Duration limit) {
         RunRecord record =
                 new RunRecord(Histories.empty(), List.of(), List.of("stock"), Expectations.none());
@@ -49,7 +58,7 @@ final class ProgramCheckTest {
     }
 
     private Verdict judged(String script) {
-        return judged(new ProgramCheck(program(script), run.history()), LONG);
+        return judged(new ProgramCheck(program(script), run.history(), Duration.ZERO), LONG);
     }
 
     @ParameterizedTest
@@ -97,7 +106,8 @@ final class ProgramCheckTest {
         ProgramCheck check =
                 new ProgramCheck(
                         program("echo $$ > pid.new; mv pid.new pid; exec tail -f /dev/null"),
-                        run.history());
+                        run.history(),
+                        Duration.ZERO);
         Verdict verdict = judged(check, Duration.ofSeconds(2));
         assertThat(verdict.sentence()).contains("took longer than 2 s");
         long number = Long.parseLong(Files.readString(pid).strip());
@@ -107,15 +117,15 @@ final class ProgramCheckTest {
     @Test
     void aProgramThatIsNotThereDecidesNothing() {
         CheckProgram program = new CheckProgram("stock", List.of("no-such-program"), folder);
-        Verdict verdict = judged(new ProgramCheck(program, run.history()), LONG);
+        Verdict verdict = judged(new ProgramCheck(program, run.history(), Duration.ZERO), LONG);
         assertThat(verdict).isInstanceOf(Verdict.Undecided.class);
         assertThat(verdict.sentence()).contains("stock (no-such-program)");
     }
 
     @Test
     void aRecordRemembersItsPrograms() {
-        CheckPrograms.write(run, List.of(program("echo sold twice; exit 1")));
-        assertThat(CheckPrograms.of(run))
+        store(List.of(program("echo sold twice; exit 1")));
+        assertThat(UserChecks.of(run))
                 .singleElement()
                 .satisfies(check ->
                         assertThat(judged(check, LONG).sentence()).isEqualTo("stock: sold twice"));
@@ -124,10 +134,10 @@ final class ProgramCheckTest {
     /// Otherwise whoever sends a record could run programs where it is judged.
     @Test
     void aProgramThatSomebodyElseHasNamedIsNotRun() throws IOException {
-        CheckPrograms.write(run, List.of(program("echo fine")));
+        store(List.of(program("echo fine")));
         Path file = run.path().resolve("checks.json");
         Files.writeString(file, Files.readString(file).replace("echo fine", "touch here"));
-        assertThat(CheckPrograms.of(run))
+        assertThat(UserChecks.of(run))
                 .singleElement()
                 .satisfies(check ->
                         assertThat(judged(check, LONG).sentence())
@@ -157,7 +167,10 @@ final class ProgramCheckTest {
                         List.of("stock"),
                         Expectations.none());
         Check check =
-                new ProgramCheck(program("cat found; echo deprecated >&2; exit 1"), run.history());
+                new ProgramCheck(
+                        program("cat found; echo deprecated >&2; exit 1"),
+                        run.history(),
+                        Duration.ZERO);
         assertThat(((Verdict.Violated) check.check(record, Bounds.defaults()).verdict()).evidence())
                 .containsExactly(
                         new Evidence("twice", "stock: sold twice", List.of(0, 2)),
@@ -166,6 +179,49 @@ final class ProgramCheckTest {
                                 "stock: lost (no line of an operation has the index 99)",
                                 List.of(1)));
         assertThat(judged("cat found")).isInstanceOf(Verdict.Undecided.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    1   | undecided | order 7 has no payment
+                    120 | violated  | order 7 has no payment
+                    1   | undecided | {"sentence": "credited 0 times", "operations": [0, 6]}
+                    1   | violated  | {"sentence": "credited 2 times", "operations": [0, 6]}
+                    1   | violated  | {"sentence": "was 3", "kind": "stale", "operations": [0, 6]}
+                    1   | violated  | {"sentence": "overdrawn", "operations": [0, 2]}
+                    1   | undecided | {"sentence": "these are lost", "operations": [0, 2]}
+                    1   | violated  | {"sentence": "lost", "wait": false, "operations": [0, 6]}
+                    1   | undecided | {"sentence": "stale index", "wait": true}
+                    """)
+    void onlyMissingWorkMayBeLate(int waitedSeconds, String label, String output)
+            throws IOException {
+        long end = 10 + Duration.ofSeconds(waitedSeconds).toNanos();
+        try (HistoryWriter history = new HistoryWriter(run.history())) {
+            history.invoke(1, 0, "order", "k1", "api", null);
+            history.ok(2, 0, "order", "k1");
+            history.invoke(3, 0, "order", "k1", "api", null);
+            history.ok(4, 0, "order", "k1");
+            history.nemesis(new NemesisEvent.PhaseEntered(5, RunPhase.HEAL));
+            history.nemesis(new NemesisEvent.PhaseEntered(end, RunPhase.FINAL));
+            history.invoke(end + 1, 0, "list", "k1", "api", null);
+            history.ok(end + 2, 0, "list", "k1");
+        }
+        Files.writeString(folder.resolve("found"), output);
+        RunRecord record =
+                new RunRecord(
+                        Histories.readWritten(run.history()),
+                        List.of(),
+                        List.of("stock"),
+                        Expectations.none());
+        Finding finding =
+                new ProgramCheck(program("cat found; exit 1"), run.history(), Duration.ofMinutes(2))
+                        .check(record, Bounds.defaults());
+        assertThat(finding.verdict().label()).isEqualTo(label);
+        assertThat(LateWork.pending(List.of(finding)).isPresent())
+                .isEqualTo(label.equals("undecided"));
     }
 
     @Test
@@ -192,15 +248,14 @@ final class ProgramCheckTest {
         List<String> command =
                 program("if grep -qF '[{' $1; then %s; exit 1; fi; %s".formatted(crash, script))
                         .command();
-        CheckPrograms.write(
-                run,
+        store(
                 List.of(
                         new CheckProgram(
                                 "stock",
                                 command,
                                 folder,
                                 new CheckProgram.OldForm(described, newerKeys))));
-        return judged(CheckPrograms.of(run).getFirst(), LONG);
+        return judged(UserChecks.of(run).getFirst(), LONG);
     }
 
     @ParameterizedTest

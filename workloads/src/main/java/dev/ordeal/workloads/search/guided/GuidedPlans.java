@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.PlanSource;
@@ -63,7 +64,8 @@ final class GuidedPlans implements PlanSource {
 
     @Override
     public Scenario plan(long index) {
-        return planner.draw(Math.toIntExact(index)).scenario().withRules(rules);
+        return Patience.inTry(
+                index, planner.draw(Math.toIntExact(index)).scenario().withRules(rules));
     }
 
     CoverageDelta delta(Observation ofNextTry) {

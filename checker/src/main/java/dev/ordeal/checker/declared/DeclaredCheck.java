@@ -1,0 +1,95 @@
+package dev.ordeal.checker.declared;
+
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Operation;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A check without code: what to read at the end of a run, and what must hold of it. Its reads are operations of the history, so it judges
+/// a record anywhere.
+///
+/// @param where only rows count that have these texts at these JSON pointers
+/// @param waits whether missing work may still be done later
+public record DeclaredCheck(
+        String name,
+        Promise promise,
+        Source source,
+        SortedMap<String, String> where,
+        boolean waits) {
+    /// Begins the `f` of a check's reads.
+    public static final String READ_PREFIX = Operation.OF_CHECK;
+
+    /// In the argument of a read, the process whose client has to send it.
+    private static final String FOR_PROCESS = "for-process";
+
+    public DeclaredCheck {
+        where = Collections.unmodifiableSortedMap(new TreeMap<>(where));
+    }
+
+    /// What the answer to the check's query or request depends on.
+    ///
+    /// @param values the names of values of the checked operation
+    public record Source(boolean isPerKey, boolean isPerClient, List<String> values) {
+        public Source {
+            values = List.copyOf(values);
+        }
+    }
+
+    /// One query or request.
+    public record Read(String f, @Nullable String key, Map<String, Object> values) {
+        /// The process whose client has to send it; empty: any client.
+        public OptionalLong process() {
+            return values.get(FOR_PROCESS) instanceof String process
+                    ? OptionalLong.of(Long.parseLong(process))
+                    : OptionalLong.empty();
+        }
+    }
+
+    /// What has to be read after these operations.
+    public List<Read> reads(History history) {
+        return promise.reads(this, history).distinct().toList();
+    }
+
+    /// Judges a history that has the reads.
+    ///
+    /// @param patience how long after healing work may be late; zero: it may not
+    public Finding judge(History history, Duration patience) {
+        Inspection inspection = new Inspection(this, history);
+        String valid = promise.inspect(inspection);
+        return inspection.finding(valid, waits ? patience : Duration.ZERO);
+    }
+
+    /// A single read, or one for each key.
+    Stream<Read> wholeReads(History history) {
+        if (!source.isPerKey) {
+            return Stream.of(new Read(READ_PREFIX + name, null, Map.of()));
+        }
+        return history.operations().stream()
+                .map(Operation::key)
+                .filter(Objects::nonNull)
+                .distinct()
+                .map(key -> new Read(READ_PREFIX + name, key.toString(), Map.of()));
+    }
+
+    /// The read for an operation, which has all values of the source.
+    Read readFor(Operation operation, Map<String, Object> known) {
+        Map<String, Object> values = new TreeMap<>(known);
+        values.keySet().retainAll(source.values);
+        if (source.isPerClient) {
+            values.put(FOR_PROCESS, operation.process());
+        }
+        return new Read(
+                READ_PREFIX + name,
+                source.isPerKey ? String.valueOf(operation.key()) : null,
+                values);
+    }
+}

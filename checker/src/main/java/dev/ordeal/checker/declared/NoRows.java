@@ -1,0 +1,35 @@
+package dev.ordeal.checker.declared;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// A query finds no rows.
+public record NoRows(String query) implements Promise {
+    @Override
+    public Set<String> operations() {
+        return Set.of();
+    }
+
+    @Override
+    public String inspect(Inspection inspection) {
+        for (Inspection.Answer answer : inspection.answers()) {
+            List<JsonNode> rows = answer.rows();
+            if (!rows.isEmpty()) {
+                inspection.missing(
+                        inspection.check.name(),
+                        "the query found %s%s: %s"
+                                .formatted(
+                                        Cells.rowCount(rows.size()),
+                                        answer.ofKey(),
+                                        Cells.shown(rows)),
+                        () ->
+                                Stream.concat(
+                                        inspection.originsOf(rows.getFirst(), query),
+                                        Stream.of(answer.read())));
+            }
+        }
+        return "the query found no rows";
+    }
+}

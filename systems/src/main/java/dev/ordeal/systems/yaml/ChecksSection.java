@@ -1,0 +1,99 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.declared.DeclaredCheck;
+import dev.ordeal.nemesis.system.CheckProgram;
+import dev.ordeal.nemesis.system.FinalChecks;
+import dev.ordeal.nemesis.system.OwnLoad;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The key `checks`: a list is the command of a program, and a map a [declared check][CheckReader].
+final class ChecksSection {
+    final List<CheckProgram> programs = new ArrayList<>();
+
+    /// For the reads that ask the stub of an outside service, its route.
+    final Map<String, String> routesByRead = new HashMap<>();
+
+    private final List<DeclaredCheck> declared = new ArrayList<>();
+    private final Section file;
+    private final LoadDescription load;
+
+    /// @param routes those of the outside services
+    ChecksSection(Section file, Path here, LoadDescription load, Set<String> routes) {
+        this.file = file;
+        this.load = load;
+        file.section("checks")
+                .ifPresent(checks -> {
+                    for (String name : checks.keys()) {
+                        if (Judge.isTaken(name)) {
+                            checks.problem(
+                                    name,
+                                    "there is already a check named %s: rename yours"
+                                            .formatted(name));
+                        }
+                        if (checks.isMap(name)) {
+                            readDeclared(checks, name, routes);
+                        } else {
+                            readProgram(checks, name, here);
+                        }
+                    }
+                });
+    }
+
+    private void readProgram(Section checks, String name, Path here) {
+        if (!name.matches("[a-z][a-z0-9-]*")) {
+            checks.problem(
+                    name,
+                    "a check is named with small letters, digits and dashes, not \"%s\""
+                            .formatted(name));
+        }
+        programs.add(
+                new CheckProgram(
+                        name,
+                        Template.program(checks.texts(name)),
+                        here,
+                        OldChecks.form(file, load).orElse(null)));
+    }
+
+    private void readDeclared(Section checks, String name, Set<String> routes) {
+        if (!name.matches("[\\p{L}\\d][\\p{L}\\d '_-]*")) {
+            checks.problem(
+                    name,
+                    "a check is named with letters, digits, spaces and dashes, not \"%s\""
+                            .formatted(name));
+        } else if (load.ownLoads.isEmpty()) {
+            checks.problem(
+                    name,
+                    "a check without a program needs operations of your own, or tests, as its load");
+        }
+        CheckReader reader = new CheckReader(file, checks, name, load.operations, routes);
+        reader.read().ifPresent(declared::add);
+        reader.route()
+                .ifPresent(route -> routesByRead.put(DeclaredCheck.READ_PREFIX + name, route));
+    }
+
+    /// Gives a workload its checks. Those about operations do not apply to `tests`.
+    OwnLoad addTo(String workload, OwnLoad own) {
+        List<DeclaredCheck> applicable =
+                declared.stream()
+                        .filter(check ->
+                                workload.equals(OwnLoad.OPERATIONS)
+                                        || check.promise().operations().isEmpty())
+                        .toList();
+        boolean lastOnlyRead =
+                own.last().stream()
+                        .allMatch(kind ->
+                                load.operations
+                                        .call(kind.name())
+                                        .filter(CheckReader::isSafeRequest)
+                                        .isPresent());
+        return own.with(
+                new FinalChecks(
+                        applicable, !file.has("settle"), !programs.isEmpty(), lastOnlyRead));
+    }
+}

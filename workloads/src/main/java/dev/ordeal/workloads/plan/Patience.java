@@ -1,0 +1,97 @@
+package dev.ordeal.workloads.plan;
+
+import dev.ordeal.nemesis.system.FinalChecks;
+import dev.ordeal.nemesis.system.OwnLoad;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/// How long after healing a run waits for work that the user's checks miss. Zero: not beyond `settle`.
+public record Patience(Duration ofDeclared, Duration ofPrograms) {
+    /// Celery hands a job out again after an hour. It finds such jobs by polling, so a program's timers do not tell how long to wait.
+    private static final Duration IN_VIRTUAL_TIME = Duration.ofMinutes(70);
+
+    private static final Duration IN_REAL_TIME = Duration.ofMinutes(2);
+
+    /// The times at which a run reads again.
+    private static final List<Duration> READS =
+            List.of(
+                    Duration.ofSeconds(5),
+                    Duration.ofSeconds(15),
+                    Duration.ofSeconds(45),
+                    IN_REAL_TIME,
+                    Duration.ofMinutes(10),
+                    IN_VIRTUAL_TIME);
+
+    /// One try in this many waits although nothing is missing, and one in the other number waits as long as it can.
+    private static final int TRIES_PER_WAIT = 4;
+
+    private static final int TRIES_PER_LONGEST_WAIT = 64;
+
+    public static Patience of(RunSpec spec) {
+        FinalChecks checks = spec.finalChecks();
+        boolean isVirtual = spec.cluster().isVirtual();
+        Duration bound = isVirtual ? IN_VIRTUAL_TIME : IN_REAL_TIME;
+        return new Patience(
+                checks.mayWait() && !checks.declared().isEmpty() ? bound : Duration.ZERO,
+                programsMayMissWork(spec) && (isVirtual || checks.lastOnlyRead())
+                        ? bound
+                        : Duration.ZERO);
+    }
+
+    private static boolean programsMayMissWork(RunSpec spec) {
+        return spec.finalChecks().mayWait()
+                && spec.finalChecks().hasPrograms()
+                && !spec.workload().own().orElseThrow().last().isEmpty();
+    }
+
+    /// Why a run does not wait although its description allows it.
+    public static Optional<String> whyNone(RunSpec spec) {
+        return Optional.of(
+                        "check programs cannot wait for late work in real time, because an operation of the end may change something: set settle, or use --cluster virtual")
+                .filter(why -> programsMayMissWork(spec) && of(spec).ofPrograms.isZero());
+    }
+
+    public Duration longest() {
+        return Collections.max(List.of(ofDeclared, ofPrograms));
+    }
+
+    /// The pause between healing and the first reads of the end.
+    public static Duration settle(RunSpec spec, RunRules rules) {
+        Duration described =
+                spec.workload()
+                        .own()
+                        .filter(own -> !own.last().isEmpty() || !own.checks().declared().isEmpty())
+                        .map(OwnLoad::settle)
+                        .orElse(Duration.ZERO);
+        Duration planned = Collections.min(List.of(rules.settle(), of(spec).longest()));
+        return Collections.max(List.of(described, planned));
+    }
+
+    /// When to read again; empty if the time is over.
+    public Optional<Duration> readAfter(Duration waited) {
+        return READS.stream()
+                .filter(time -> time.compareTo(waited) > 0 && time.compareTo(longest()) <= 0)
+                .findFirst();
+    }
+
+    /// The same plan with a longer pause; empty if it has the longest. A run costs more than a read, so the steps are larger.
+    public static Optional<Scenario> longer(Scenario plan) {
+        Duration waited = plan.rules().settle();
+        return READS.stream()
+                .filter(time -> time.compareTo(waited) > 0 && time.compareTo(IN_REAL_TIME) >= 0)
+                .filter(time -> time.compareTo(of(plan.spec()).ofPrograms) <= 0)
+                .findFirst()
+                .map(time -> plan.withRules(plan.rules().withSettle(time)));
+    }
+
+    /// A duplicate can come late too, so some tries of a search wait before they read.
+    public static Scenario inTry(long index, Scenario plan) {
+        if ((index + 1) % TRIES_PER_WAIT != 0 || of(plan.spec()).longest().isZero()) {
+            return plan;
+        }
+        boolean isLongest = (index + 1) % TRIES_PER_LONGEST_WAIT == TRIES_PER_LONGEST_WAIT / 4;
+        return plan.withRules(plan.rules().withSettle(isLongest ? IN_VIRTUAL_TIME : IN_REAL_TIME));
+    }
+}

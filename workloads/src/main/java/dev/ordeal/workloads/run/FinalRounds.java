@@ -1,0 +1,113 @@
+package dev.ordeal.workloads.run;
+
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.declared.DeclaredCheck;
+import dev.ordeal.checker.declared.LateWork;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.workloads.plan.Patience;
+import dev.ordeal.workloads.plan.Scenario;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The end of a run with checks of the user: it reads, and reads again later while the checks miss nothing but work. The history gets the
+/// last round, and a note for each earlier one.
+final class FinalRounds {
+    private final Cluster cluster;
+    private final Recorder recorder;
+    private final DraftHistory draft;
+    private final Supplier<CheckReads> reads;
+    private final List<DeclaredCheck> declared;
+    private final List<String> ignored;
+    private final Patience patience;
+
+    /// Judges each round, which then includes the operations of the end; null: these run only once.
+    private final @Nullable Function<DraftHistory, List<Finding>> programs;
+
+    FinalRounds(
+            Scenario plan,
+            Cluster cluster,
+            Recorder recorder,
+            Supplier<CheckReads> reads,
+            @Nullable Function<DraftHistory, List<Finding>> programs) {
+        this.cluster = cluster;
+        this.recorder = recorder;
+        this.reads = reads;
+        this.programs = programs;
+        draft = recorder.beginDraft();
+        declared = plan.spec().finalChecks().declared();
+        ignored = plan.rules().ignoredChecks();
+        patience = Patience.of(plan.spec());
+    }
+
+    /// @param waited the pause since healing
+    /// @param last carries out the operations of the end
+    CompletableFuture<Void> run(Duration waited, Supplier<CompletableFuture<Void>> last) {
+        return programs == null
+                ? last.get()
+                        .thenCompose(done ->
+                                round(waited, () -> CompletableFuture.completedFuture(null)))
+                : round(waited, last);
+    }
+
+    private CompletableFuture<Void> round(
+            Duration waited, Supplier<CompletableFuture<Void>> repeated) {
+        draft.hold();
+        return repeated.get()
+                .thenCompose(done -> {
+                    History history = draft.history();
+                    return reads.get()
+                            .run(
+                                    declared.stream()
+                                            .flatMap(check -> check.reads(history).stream())
+                                            .toList());
+                })
+                .thenCompose(done -> waitIfLate(waited, repeated));
+    }
+
+    private CompletableFuture<Void> waitIfLate(
+            Duration waited, Supplier<CompletableFuture<Void>> repeated) {
+        Duration next = patience.readAfter(waited).orElse(null);
+        Optional<String> missing = next == null ? Optional.empty() : LateWork.pending(findings());
+        if (next == null || missing.isEmpty()) {
+            draft.commit();
+            return CompletableFuture.completedFuture(null);
+        }
+        draft.dropRound();
+        return sleep(cluster, next.minus(waited))
+                .thenCompose(later -> {
+                    recorder.add(
+                            now -> LateWork.event(now, LateWork.note(next, waited, missing.get())));
+                    return round(next, repeated);
+                });
+    }
+
+    private List<Finding> findings() {
+        History history = draft.history();
+        List<Finding> findings = new ArrayList<>();
+        declared.forEach(check -> findings.add(check.judge(history, patience.ofDeclared())));
+        if (programs != null) {
+            findings.addAll(programs.apply(draft));
+        }
+        findings.removeIf(finding -> ignored.contains(finding.check()));
+        return findings;
+    }
+
+    static CompletableFuture<Void> sleep(Cluster cluster, Duration time) {
+        cluster.sleepWhenIdle();
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        var unused = cluster.scheduler().after(time.toNanos(), () -> over.complete(null));
+        return over;
+    }
+
+    /// Writes what a run that was cut has held back.
+    void close() {
+        draft.commit();
+    }
+}
