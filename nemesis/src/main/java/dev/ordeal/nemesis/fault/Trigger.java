@@ -1,12 +1,13 @@
 package dev.ordeal.nemesis.fault;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.Service;
 import org.jspecify.annotations.Nullable;
 
 /// The event for which a strike waits in virtual time. The node is held in that very system call until the strike has come.
 ///
 /// @param event its kind, such as `fsync wal`, `rename snapshot` or `log leads in term`; `answer *` is every answer
-/// @param node whose events count; null: those of all
+/// @param node the node or the service whose events count; null: those of all
 /// @param nth counted from 1, from the time of the strike on
 /// @param diskCalls the node is held so many of its calls on the disk later; 0: at the event
 /// @param after whether the call is carried out first
@@ -46,6 +47,19 @@ public record Trigger(
 
     public Trigger atDiskCall(int later) {
         return new Trigger(event, node, nth, later, after, delayNanos, inStart, inRelay);
+    }
+
+    /// Counts only the events of this service.
+    public Trigger at(Service service) {
+        return new Trigger(
+                event,
+                service.name().isEmpty() ? null : service.commonName(),
+                nth,
+                diskCalls,
+                after,
+                delayNanos,
+                inStart,
+                inRelay);
     }
 
     public Trigger ofStart() {

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.virtual.world.Breakpoint;
 import dev.ordeal.virtual.world.Node;
 import dev.ordeal.virtual.world.StoppedCall;
@@ -23,8 +24,11 @@ final class LinuxSupervisor implements Supervisor {
     private final Map<NodeId, StoppedCall> stopped = new HashMap<>();
     private final Map<Injection.AtCall, List<StoppedCall>> faulty = new HashMap<>();
 
+    private List<NodeId> allNodes = List.of();
+
     @Override
     public void apply(Timing timing, List<NodeId> nodes) {
+        allNodes = nodes;
         World world = VirtualHost.simulation().world;
         if (timing.cutsReset()) {
             world.net.letCutsReset();
@@ -51,13 +55,18 @@ final class LinuxSupervisor implements Supervisor {
     public Cancellable arm(Trigger trigger, long fromNanos, Consumer<NodeId> onStop) {
         World world = VirtualHost.simulation().world;
         Node tool = Objects.requireNonNull(world.scheduler.acting());
-        NodeId only = trigger.node();
+        List<String> only =
+                trigger.node() == null
+                        ? null
+                        : Service.nodesNamed(trigger.node().name(), allNodes).stream()
+                                .map(NodeId::name)
+                                .toList();
         Breakpoint breakpoint =
                 new Breakpoint(
                         trigger.event(),
                         event ->
                                 event.nanos() >= fromNanos
-                                        && (only == null || only.name().equals(event.machine())),
+                                        && (only == null || only.contains(event.machine())),
                         trigger.nth(),
                         trigger.diskCalls(),
                         trigger.after(),

@@ -35,6 +35,11 @@ public record Service(String name, List<NodeId> nodes, List<Port> ports) {
                 : exact;
     }
 
+    /// The name that [means][#nodesNamed] all nodes of a named service.
+    public NodeId commonName() {
+        return new NodeId(stem(name));
+    }
+
     private static String stem(String name) {
         String stem = name.replace('_', '-').replace('.', '-');
         // The name of a node begins with a letter.

@@ -47,6 +47,13 @@ public record Services(List<Service> all) {
                 .orElse(all.getFirst());
     }
 
+    public Service named(String name) {
+        return all.stream()
+                .filter(service -> service.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /// The host name that a node has beside its own: that of its service.
     public Optional<String> alias(NodeId node) {
         return Optional.of(of(node).name())

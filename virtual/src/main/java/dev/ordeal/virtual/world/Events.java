@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 public final class Events {
     private static final int MOST = 200_000;
 
+    public final ProgramTimers timers = new ProgramTimers();
+
     private final Scheduler scheduler;
     private final List<Event> recorded = new ArrayList<>();
     private final List<Breakpoint> armed = new ArrayList<>();

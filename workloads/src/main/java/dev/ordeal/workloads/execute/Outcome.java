@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.virtual.world.Event;
+import dev.ordeal.virtual.world.ProgramTimers;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.sim.Coverage;
 import java.util.List;
@@ -36,8 +37,12 @@ public record Outcome(
     ///
     /// @param expected the "sometimes" assertions, and whether each one held
     /// @param usedFiles the paths that the programs started or read
-    public record Trace(List<Event> events, Map<String, Boolean> expected, List<String> usedFiles) {
-        static final Trace NONE = new Trace(List.of(), Map.of(), List.of());
+    public record Trace(
+            List<Event> events,
+            List<ProgramTimers.Count> timers,
+            Map<String, Boolean> expected,
+            List<String> usedFiles) {
+        static final Trace NONE = new Trace(List.of(), List.of(), Map.of(), List.of());
     }
 
     public record Cut(Cause cause, String reason) {

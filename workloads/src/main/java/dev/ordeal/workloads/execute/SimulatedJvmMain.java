@@ -100,6 +100,7 @@ final class SimulatedJvmMain {
                 EventFile.write(
                         simulation.world.events.recorded(),
                         InsideRun.FOLDER.resolve(EventFile.NAME));
+                TimerFile.write(simulation.world.events.timers.counts(), InsideRun.FOLDER);
             }
             answers.printf(
                     Locale.ROOT,

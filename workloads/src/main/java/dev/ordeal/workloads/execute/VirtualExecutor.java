@@ -137,6 +137,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                 cut == null
                         ? new Outcome.Trace(
                                 EventFile.read(directory.path().resolve(EventFile.NAME)),
+                                TimerFile.read(directory.path()),
                                 directory.expected(),
                                 RunInputs.takeUsedFiles(directory))
                         : Outcome.Trace.NONE;

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.nemesis.system.Service;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -98,9 +99,14 @@ final class Relay {
                 });
     }
 
-    /// The node at the event, then those that are free, then the others.
+    /// The node at the event, then those that are free, then the others. A relay at the events of a service stays in it.
     private List<NodeId> victims(Strike first, Optional<NodeId> reached, Leg before) {
-        List<NodeId> nodes = new ArrayList<>(cluster.nodes());
+        NodeId only = trigger(first).node();
+        List<NodeId> nodes =
+                new ArrayList<>(
+                        only == null || cluster.nodes().contains(only)
+                                ? cluster.nodes()
+                                : Service.nodesNamed(only.name(), cluster.nodes()));
         Collections.shuffle(nodes, new SplittableRandom(first.choice()));
         long nanos = Math.min(load.nanos(), before.endNanos());
         nodes.sort(

@@ -64,7 +64,8 @@ final class ComposeDraft {
                 yaml(name.isEmpty() ? "application" : name),
                 yaml(relative),
                 String.join(", ", called.stream().map(ComposeDraft::yaml).toList()),
-                port.orElse(USUAL_PORT));
+                port.orElse(USUAL_PORT),
+                candidates.getLast().service().name);
     }
 
     private static String yaml(String text) {

@@ -5,6 +5,7 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.search.guided.Reach;
+import dev.ordeal.workloads.search.guided.SearchBounds;
 import dev.ordeal.workloads.search.guided.SearchSummary;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.PrintWriter;
@@ -49,16 +50,24 @@ final class SearchText {
                 .forEach(found -> out.printf("  known: %s%n", Printable.line(found.label())));
         if (summary.discoveries().isEmpty() && summary.tries() > 0) {
             print(summary.reach(), out);
-            printCurve(summary.curve(), out);
+            SearchBounds bounds = summary.bounds();
+            if (bounds != null) {
+                bounds.sentences().forEach(sentence -> out.println(Printable.line(sentence)));
+            }
+            printCurve(summary.curve(), bounds != null && !bounds.grid().isEmpty(), out);
         }
     }
 
     private static void print(Reach reach, PrintWriter out) {
-        out.printf(
-                Locale.ROOT,
-                "Nodes: %s; faults are scaled to an election of %.2f s%n",
-                listed(reach.nodeCounts().stream().sorted()),
-                reach.electionNanos() / 1e9);
+        out.println(
+                "Nodes: "
+                        + listed(reach.nodeCounts().stream().sorted())
+                        + (reach.electionNanos() == 0
+                                ? ""
+                                : String.format(
+                                        Locale.ROOT,
+                                        "; a failover took %.2f s",
+                                        reach.electionNanos() / 1e9)));
         out.println("Faults: " + listed(those(reach.faults(), true)));
         out.println(
                 "Kinds of events: "
@@ -84,16 +93,17 @@ final class SearchText {
         return list.isEmpty() ? "none" : list;
     }
 
-    private static void printCurve(List<Integer> curve, PrintWriter out) {
+    private static void printCurve(List<Integer> curve, boolean isApplication, PrintWriter out) {
         int total = curve.getLast();
         StringBuilder bars = new StringBuilder();
         curve.forEach(count ->
                 bars.append(BARS.charAt(count * (BARS.length() - 1) / Math.max(1, total))));
         int late = total - curve.get(curve.size() / 2 - 1);
-        String advice =
-                50 * late > total
-                        ? "more time would show more"
+        String whenFlat =
+                isApplication
+                        ? "more time would try other combinations, and longer faults"
                         : "more time would mostly vary what was seen; settings and chores lead elsewhere";
+        String advice = 50 * late > total ? "more time would show more" : whenFlat;
         out.printf(
                 "Behaviours: %s %s, of which %s came in the second half: %s%n",
                 bars, total, late, advice);

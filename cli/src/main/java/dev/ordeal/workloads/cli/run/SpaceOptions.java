@@ -135,7 +135,7 @@ final class SpaceOptions {
             RunSpec base =
                     calm.with(
                             faults == null
-                                    ? Tolerance.faults(calm)
+                                    ? Space.defaultFaults(calm)
                                     : Tolerance.parse(faults, calm));
             LiveClusters.requireFaults(base);
             Scenario finding = finding(base);

@@ -16,3 +16,6 @@ operations:
 
 # Ordeal checks that no service fails, and that operations succeed after healing. A program of yours judges the answers:
 # checks: {orders: [python3, check.py]}
+
+# ordeal explore also cuts the power of each service. Name those that need not survive that, such as a cache:
+# tolerates: {"power:%s": false}

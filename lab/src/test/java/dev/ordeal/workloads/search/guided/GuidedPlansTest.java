@@ -48,7 +48,9 @@ final class GuidedPlansTest {
         seen.put(Feature.Kind.EVENT.of("fsync wal"), 5L);
         seen.put(Feature.Kind.EVENT.of("send " + search.tries() + " <8"), 2_100_000_000L);
         seen.put(Feature.Kind.START_EVENT.of("rename wal"), Features.NO_TIME);
-        search.learn(search.delta(new Observation(ExitCode.VALID, "", "", 1, 1_000_000_000, seen)));
+        search.learn(
+                search.delta(
+                        new Observation(ExitCode.VALID, "", "", 1, 1_000_000_000, seen, null)));
     }
 
     @Test
@@ -101,7 +103,7 @@ final class GuidedPlansTest {
                         1L);
 
         CoverageDelta lesson =
-                CoverageDelta.of(new Observation(ExitCode.VALID, "", "", 1, 1, seen), known);
+                CoverageDelta.of(new Observation(ExitCode.VALID, "", "", 1, 1, seen, null), known);
 
         assertThat(lesson.observation().behaviours())
                 .containsOnlyKeys(Feature.Kind.EVENT.of("fsync wal"));
@@ -165,7 +167,8 @@ final class GuidedPlansTest {
                         reach,
                         List.of(new SearchSummary.Doubt(causeOfOneMore, "", 1, "")),
                         List.of(),
-                        List.of())
+                        List.of(),
+                        null)
                 .exitCode();
     }
 

@@ -96,6 +96,33 @@ final class TriggersIT {
     }
 
     @Test
+    void clientsOutwaitALongPauseAndAnEndIsSeenAtOnceAfterIdleTime() throws IOException {
+        Scenario plan =
+                plan(
+                        "rename",
+                        at("write new", false, "pause one", 600_000),
+                        at("fsync new", false, "fail call", 5_000)
+                                .triggeredBy(new Trigger("fsync new", 2, false)));
+        History history =
+                run(plan.until(610_000 * MILLI)
+                                .withTiming(Timing.CALM.forApplication(700_000 * MILLI)))
+                        .history();
+
+        assertThat(history.operations())
+                .anyMatch(operation ->
+                        operation.returnedNanos() < history.endNanos()
+                                && operation.returnedNanos() - operation.invokedNanos()
+                                        > 599_000 * MILLI);
+        long failedNanos = history.nemesis(FaultInjected.class).toList().getLast().timeNanos();
+        assertThat(
+                        history.nemesis(NemesisEvent.NodeFailed.class)
+                                .findFirst()
+                                .orElseThrow()
+                                .timeNanos())
+                .isBetween(failedNanos, failedNanos + 100 * MILLI);
+    }
+
+    @Test
     void aTriggerCountsCallsOnTheDiskFromItsEvent() throws IOException {
         Strike pause = at("create new", false, "pause one", 300);
         Outcome run =

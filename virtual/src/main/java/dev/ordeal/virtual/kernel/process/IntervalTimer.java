@@ -11,6 +11,7 @@ import dev.ordeal.virtual.kernel.abi.Structs.Itimerspec;
 import dev.ordeal.virtual.kernel.fd.FileDescription;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Memory.Iovec;
+import dev.ordeal.virtual.world.ProgramTimers;
 import java.util.List;
 
 /// A timer that a program reads (`timerfd`), or that sends a signal (`timer_create`, `setitimer`, `alarm`).
@@ -18,6 +19,7 @@ public final class IntervalTimer extends FileDescription {
 
     private final Program program;
     private final int clock;
+    private final TimerWatch watch = new TimerWatch();
 
     /// What happens each time; a descriptor only becomes readable.
     private final Runnable onExpiry;
@@ -88,11 +90,13 @@ public final class IntervalTimer extends FileDescription {
         if (at == 0) {
             return;
         }
+        ProgramTimers.Counter timer = watch.await(program, at);
         program.after(
                 at - program.nanos(),
                 () -> {
                     if (setting == mine) {
                         count++;
+                        timer.fire();
                         at = everyNanos == 0 ? 0 : at + everyNanos;
                         next(mine);
                         onExpiry.run();

@@ -12,6 +12,7 @@ import dev.ordeal.virtual.kernel.host.Ptrace;
 import dev.ordeal.virtual.kernel.host.SeccompNotifier;
 import dev.ordeal.virtual.kernel.patch.Preparation;
 import dev.ordeal.virtual.kernel.patch.Tracee;
+import dev.ordeal.virtual.world.ProgramTimers;
 import dev.ordeal.virtual.world.Strand;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -106,6 +107,7 @@ public final class LinuxThread extends Strand {
     private long countedUntil;
     private boolean over;
     final CallWatch watch = new CallWatch(this);
+    private final TimerWatch timers = new TimerWatch();
 
     LinuxThread(LinuxProcess process, int hostTid) {
         super(process.program, process.program.newNumber());
@@ -346,11 +348,16 @@ public final class LinuxThread extends Strand {
             process.sysmon.onBlocked(this);
             if (deadline != NEVER) {
                 long mine = callsMade;
+                ProgramTimers.Counter timer =
+                        waitsForDisk
+                                ? new ProgramTimers.Counter()
+                                : timers.await(process.program, deadline);
                 process.program.after(
                         deadline - process.program.nanos(),
                         () -> {
                             if (callsMade == mine && !over) {
                                 timedOut = true;
+                                timer.fire();
                                 ready();
                             }
                         });

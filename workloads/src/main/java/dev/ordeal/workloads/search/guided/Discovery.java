@@ -1,10 +1,16 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.triage.Triaged;
 import dev.ordeal.workloads.triage.Violation;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A bug that a search has found.
@@ -27,11 +33,37 @@ public record Discovery(
         return new Discovery(
                 index,
                 violation.bug().toSignature().violation(),
-                violation.sentence(),
+                found instanceof Confirmed recorded
+                        ? headline(violation.sentence(), withoutPower(recorded))
+                        : violation.sentence(),
                 found instanceof Confirmed confirmed ? confirmed.directory().path().toString() : "",
                 cpuSeconds,
                 violation.plan().plan().needs(Control.POWER),
                 found.signature());
+    }
+
+    /// The named services that lost power in the recorded run.
+    private static List<String> withoutPower(Confirmed found) {
+        Scenario plan = found.violation().plan();
+        Services services = plan.spec().services();
+        if (!services.areNamed() || !plan.plan().needs(Control.POWER)) {
+            return List.of();
+        }
+        return Histories.readWritten(found.directory().history())
+                .nemesis(NemesisEvent.FaultInjected.class)
+                .filter(struck -> struck.fault().kind().equals("power"))
+                .flatMap(struck -> struck.nodes().stream())
+                .map(node -> services.of(new NodeId(node)).name())
+                .distinct()
+                .toList();
+    }
+
+    /// Many teams accept what a power failure does to one service, such as a cache, so the headline tells them how to say that.
+    private static String headline(String sentence, List<String> withoutPower) {
+        return withoutPower.size() != 1
+                ? sentence
+                : "after a power failure of %1$s: %2$s (if you accept that, write  tolerates: {\"power:%1$s\": false})"
+                        .formatted(withoutPower.getFirst(), sentence);
     }
 
     /// Its id and title.

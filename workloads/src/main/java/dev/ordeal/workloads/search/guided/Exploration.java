@@ -107,7 +107,7 @@ public final class Exploration {
                 }
             }
         }
-        return tally.summary(Reach.of(space, plans), known);
+        return tally.summary(Reach.of(space, plans), plans.bounds(space), known);
     }
 
     /// Stores the best plans for [a later search][Journal#begin]. Call it after [#run].

@@ -4,6 +4,7 @@ import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.PlanSource;
+import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.coverage.Corpus;
 import dev.ordeal.workloads.search.coverage.Feature;
@@ -26,6 +27,7 @@ final class GuidedPlans implements PlanSource {
 
     final Planner planner;
     private final RunRules rules;
+    private final BoundsTally bounds = new BoundsTally();
     private final Map<Feature, Integer> featureNumbers = new LinkedHashMap<>();
     private final List<Feature> features = new ArrayList<>();
 
@@ -69,13 +71,44 @@ final class GuidedPlans implements PlanSource {
     }
 
     CoverageDelta delta(Observation ofNextTry) {
-        return CoverageDelta.of(ofNextTry, featureNumbers);
+        ApplicationPlanner application = planner.application;
+        Measurements measured = ofNextTry.measurements();
+        return CoverageDelta.of(
+                measured == null
+                        ? ofNextTry
+                        : ofNextTry.measuring(
+                                measured.keeping(
+                                        bounds::lacks,
+                                        site ->
+                                                application != null
+                                                        && application.grid.lacks(site))),
+                featureNumbers);
+    }
+
+    SearchBounds bounds(Space space) {
+        return bounds.bounds(
+                space.faultsOff(),
+                planner.application == null ? List.of() : planner.application.grid.combinations());
+    }
+
+    /// The grid can grow at once, because its turns are given out only between generations.
+    private void measure(int index, Observation seen) {
+        ApplicationPlanner application = planner.application;
+        Measurements measured = seen.measurements();
+        if (application == null || measured == null) {
+            bounds.add(seen, List.of());
+            return;
+        }
+        bounds.add(seen, application.struck(index, measured.struck()));
+        measured.sites().forEach(site -> application.grid.add(site, /* isRare= */ index > 1));
+        pending.add(() -> application.learn(index, seen));
     }
 
     /// Takes what the next try has shown.
     void learn(CoverageDelta delta) {
         int index = tries++;
         Observation seen = delta.observation();
+        measure(index, seen);
         // The tails of a violated plan would show its violation again, and a survey is long and
         // dull.
         Candidate plan =
@@ -104,6 +137,9 @@ final class GuidedPlans implements PlanSource {
         pending.forEach(Runnable::run);
         pending.clear();
         generationEnd += nextSize;
+        if (planner.application != null) {
+            planner.application.assignUpTo(generationEnd);
+        }
         nextSize = Math.min(GENERATION, 2 * nextSize);
     }
 

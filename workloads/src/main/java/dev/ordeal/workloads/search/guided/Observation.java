@@ -5,6 +5,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.workloads.search.Try;
+import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.session.ExitCode;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// What a try has shown. A journal stores these components.
 ///
@@ -22,13 +24,15 @@ import java.util.Map;
 /// @param outageNanos the time from a fault to the next change that was answered while it lasted: the median for faults of the leader, and
 ///     else the longest. 0: there is none
 /// @param behaviours its coverage features, with [their times][Features#of]
+/// @param measurements null in the journals of earlier releases
 record Observation(
         ExitCode result,
         String cause,
         String sentence,
         long virtualNanos,
         long outageNanos,
-        Map<Feature, Long> behaviours)
+        Map<Feature, Long> behaviours,
+        @Nullable Measurements measurements)
         implements Serializable {
     /// The cause of a try whose faults let too few operations through. That hides no violation.
     static final String TOO_HARSH = "too few operations succeeded";
@@ -58,7 +62,8 @@ record Observation(
                 sentence,
                 history.endNanos(),
                 outage(history),
-                Features.of(done.outcome()));
+                Features.of(done.outcome()),
+                Measurements.of(done.plan(), done.outcome()));
     }
 
     private static String causeOf(String sentence) {
@@ -74,12 +79,19 @@ record Observation(
                 why + ": " + sentence,
                 virtualNanos,
                 outageNanos,
-                behaviours);
+                behaviours,
+                measurements);
     }
 
     Observation excused(String harmlessCause) {
         return new Observation(
-                ExitCode.UNDECIDED, harmlessCause, sentence, virtualNanos, outageNanos, behaviours);
+                ExitCode.UNDECIDED,
+                harmlessCause,
+                sentence,
+                virtualNanos,
+                outageNanos,
+                behaviours,
+                measurements);
     }
 
     /// Whether this is a calibration try whose number of nodes the system does not start with.
@@ -88,7 +100,18 @@ record Observation(
     }
 
     Observation with(Map<Feature, Long> others) {
-        return new Observation(result, cause, sentence, virtualNanos, outageNanos, others);
+        return new Observation(
+                result, cause, sentence, virtualNanos, outageNanos, others, measurements);
+    }
+
+    Observation measuring(Measurements others) {
+        return new Observation(
+                result, cause, sentence, virtualNanos, outageNanos, behaviours, others);
+    }
+
+    /// Its virtual time without idle seconds.
+    long activeNanos() {
+        return measurements == null ? virtualNanos : measurements.activeNanos();
     }
 
     private static long outage(History history) {

@@ -27,10 +27,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Draws the plan of a try from what earlier generations have shown. The first tries are surveys, one for each number of nodes: they show
-/// whether the system runs with it, list its events, and measure an election.
+/// whether the system runs with it, list its events, and measure an election. An application has an [ApplicationPlanner] beside it.
 final class Planner {
     private static final long SECOND = 1_000 * Window.MILLI;
     private static final long SURVEY_FAULT_NANOS = 12 * SECOND;
@@ -45,18 +47,27 @@ final class Planner {
 
     final EventCatalog events = new EventCatalog();
     final Corpus corpus = new Corpus();
+
+    /// Null unless the system is an application.
+    final @Nullable ApplicationPlanner application;
+
     private final Space space;
     private final Swarm swarm;
     private final boolean crashesFirstStart;
     private final List<Integer> surveyed;
     private final List<Integer> working = new ArrayList<>();
     private long electionNanos = SECOND;
+    private boolean hadFailover;
 
     Planner(Space space) {
         this.space = space;
         swarm = new Swarm(space);
         crashesFirstStart = Tolerance.bearsCrashInFirstStart(space.system());
-        surveyed = space.nodeCounts();
+        application =
+                space.around() == null && Space.isApplication(space.base())
+                        ? new ApplicationPlanner(space, swarm)
+                        : null;
+        surveyed = application == null ? space.nodeCounts() : List.of(space.base().nodes());
     }
 
     int surveys() {
@@ -67,8 +78,12 @@ final class Planner {
         return List.copyOf(working);
     }
 
-    long electionNanos() {
-        return electionNanos;
+    /// 0 if the surveys saw none.
+    long failoverNanos() {
+        if (application != null) {
+            return application.failoverNanos();
+        }
+        return hadFailover ? electionNanos : 0;
     }
 
     void learnSurvey(int index, Observation seen) {
@@ -78,7 +93,7 @@ final class Planner {
         if (index > 0) {
             return;
         }
-        boolean hadFailover =
+        hadFailover =
                 seen.outageNanos()
                         > (space.base().needs(Control.LEADER) ? 0 : SHORTEST_ELECTION_NANOS);
         if (hadFailover) {
@@ -102,6 +117,10 @@ final class Planner {
 
     Candidate draw(int index) {
         Rng rng = Rng.of(space.base().seed(), index);
+        if (application != null) {
+            ApplicationPlanner planner = application;
+            return planner.draw(index).orElseGet(() -> ofStrategies(planner, index, rng));
+        }
         if (index < surveys()) {
             return index == 0 ? withoutLeader(rng) : swarm.calm(surveyed.get(index), 2 * SECOND);
         }
@@ -120,8 +139,21 @@ final class Planner {
                             Math.min(whole.endNanos(), 4 * electionNanos)));
         }
         return rng.percent(Weights.MUTATION_PERCENT)
-                ? newTail(rng).orElseGet(() -> fresh(rng))
+                ? newTail(rng, window -> window).orElseGet(() -> fresh(rng))
                 : fresh(rng);
+    }
+
+    private Candidate ofStrategies(ApplicationPlanner planner, int index, Rng rng) {
+        Optional<Candidate> mutated =
+                index >= BRIEF_TRIES && rng.percent(Weights.MUTATION_PERCENT)
+                        ? newTail(rng, window -> planner.narrow(index, window))
+                        : Optional.empty();
+        return mutated.orElseGet(() -> {
+            long unit = Math.max(SECOND, planner.failoverNanos());
+            Candidate load = swarm.drawnForApplication(planner.calibration(), unit, rng);
+            return withStrikes(
+                    load, planner.narrow(index, window(load, 0, load.endNanos(), unit, rng)));
+        });
     }
 
     /// Takes the leader away three times, for long; where none is known, each of three nodes in turn.
@@ -173,7 +205,12 @@ final class Planner {
                         electionNanos,
                         Math.clamp(SECOND, 4 * electionNanos / 3, 3 * electionNanos));
         Candidate load = swarm.drawn(rng.oneOf(counts), unit, rng);
-        Window window = window(load, 0, load.endNanos(), unit, rng);
+        return withStrikes(load, window(load, 0, load.endNanos(), unit, rng));
+    }
+
+    private Candidate withStrikes(Candidate calm, Window window) {
+        Rng rng = window.rng();
+        Candidate load = calm;
         List<Strike> strikes = FaultStrategy.drawSome(window);
         if (crashesFirstStart && rng.percent(Weights.FIRST_START_CRASH_PERCENT)) {
             strikes.addAll(CrashPoints.inFirstStart(window));
@@ -196,7 +233,7 @@ final class Planner {
     }
 
     /// Cuts a kept plan where it shows something rare. If that is an event, a fault may fall on it.
-    private Optional<Candidate> newTail(Rng rng) {
+    private Optional<Candidate> newTail(Rng rng, Function<Window, Window> narrowing) {
         Optional<String> event =
                 rng.percent(Weights.MUTATION_AT_EVENT_PERCENT) ? events.any(rng) : Optional.empty();
         boolean hitsEvent = event.isPresent();
@@ -222,7 +259,7 @@ final class Planner {
                             Math.min(
                                     entry.plan().longestNanos(),
                                     cut + rng.logBetween(3 * electionNanos, 12 * electionNanos)));
-            Window window = window(entry.plan(), cut, end, electionNanos, rng);
+            Window window = narrowing.apply(window(entry.plan(), cut, end, electionNanos, rng));
             List<Strike> tail = new ArrayList<>();
             if (hitsEvent) {
                 EventRule.drawn(window, event.orElseThrow(), Weights.FAULTS_AT_EVENTS)

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 /// What the tries of a search have reached, and what none has.
 ///
+/// @param electionNanos how long a failover took; 0 if none was seen
 /// @param events the number of kinds of events, by their first word
 /// @param faults for each kind that may strike, whether it took effect
 /// @param expected what the system's description or programs expect sometimes, and whether it happened
@@ -56,7 +57,7 @@ public record Reach(
         milestones.put("a node called fsync", events.containsKey("fsync"));
         return new Reach(
                 search.planner.nodeCounts(),
-                search.planner.electionNanos(),
+                search.planner.failoverNanos(),
                 events,
                 faults,
                 expected,

@@ -7,14 +7,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The result of a search.
 ///
 /// @param results the number of tries with each
+/// @param virtualNanos without idle seconds
 /// @param curve the number of behaviours after each twentieth of the tries
 /// @param doubts why tries got no verdict
 /// @param discoveries the bugs that are new
 /// @param known the known bugs that showed, which do not make the search violated
+/// @param bounds null in the files of earlier releases
 public record SearchSummary(
         Map<ExitCode, Integer> results,
         long virtualNanos,
@@ -22,7 +25,8 @@ public record SearchSummary(
         Reach reach,
         List<Doubt> doubts,
         List<Discovery> discoveries,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Discovery> known) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Discovery> known,
+        @Nullable SearchBounds bounds) {
 
     /// Fewer valid tries are no search.
     private static final int FEWEST_VALID = 5;

@@ -1,15 +1,24 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.DiskKind;
+import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.Leadership;
+import dev.ordeal.nemesis.system.Service;
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Tolerance;
+import dev.ordeal.workloads.session.LiveClusters;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -46,6 +55,23 @@ public record Space(
         return base.cluster().running(Systems.named(base.system()).orElseThrow());
     }
 
+    /// Whether a system is searched as an application: several services without a leader, or a single node with a load of its own.
+    static boolean isApplication(RunSpec spec) {
+        return !(Systems.named(spec.system()).orElseThrow() instanceof Leadership)
+                && (spec.services().all().size() > 1
+                        || (spec.nodes() == 1 && spec.workload().own().isPresent()));
+    }
+
+    /// The faults of a search for which the user names none.
+    public static List<Fault> defaultFaults(RunSpec spec) {
+        return Stream.concat(
+                        Tolerance.faults(spec).stream(),
+                        isApplication(spec)
+                                ? Tolerance.ofApplications(spec).stream()
+                                : Stream.empty())
+                .toList();
+    }
+
     /// The usual number first.
     List<Integer> nodeCounts() {
         TestedSystem system = system();
@@ -64,6 +90,41 @@ public record Space(
     /// The faults that mean something with this number of nodes.
     List<Fault> faults(int nodes) {
         return base.faults().stream().filter(fault -> nodes > 1 || !needsOthers(fault)).toList();
+    }
+
+    /// What the cluster could inject but no try may have, as `tolerates` names it: a kind, a variant, or a kind at one service.
+    List<String> faultsOff() {
+        List<Fault> possible =
+                LiveClusters.possible(
+                        base.cluster(),
+                        system(),
+                        Stream.concat(Faults.all().stream(), Faults.ofSearch().stream())
+                                .filter(fault -> base.nodes() > 1 || !needsOthers(fault))
+                                .toList());
+        return possible.stream().flatMap(this::whereOff).distinct().toList();
+    }
+
+    private Stream<String> whereOff(Fault fault) {
+        List<Fault> ofKind =
+                base.faults().stream().filter(on -> on.kind().equals(fault.kind())).toList();
+        if (ofKind.isEmpty()) {
+            return Stream.of(fault.kind());
+        }
+        if (!ofKind.stream().allMatch(AtService.class::isInstance)) {
+            return ofKind.contains(fault)
+                    ? Stream.empty()
+                    : Stream.of(fault.kind() + ":" + fault.variant());
+        }
+        Services services = base.services();
+        List<NodeId> hit =
+                ofKind.stream()
+                        .flatMap(on ->
+                                Service.nodesNamed(((AtService) on).service(), services.nodes())
+                                        .stream())
+                        .toList();
+        return services.all().stream()
+                .filter(service -> Collections.disjoint(service.nodes(), hit))
+                .map(service -> fault.kind() + ":" + service.name());
     }
 
     private static boolean needsOthers(Fault fault) {

@@ -13,6 +13,7 @@ import dev.ordeal.workloads.plan.Load;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.application.Calibration;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
@@ -30,6 +31,9 @@ final class Swarm {
     private static final long SECOND = 1_000 * Window.MILLI;
 
     private static final int MOST_CLIENTS_OF_NODE = 16;
+
+    /// Bursts pass over most of these, because they choose keys and kinds.
+    private static final int SUPPLIED_OPERATIONS = 6_000;
 
     private final Space space;
     private final RunSpec base;
@@ -80,11 +84,7 @@ final class Swarm {
                         (int) rng.logBetween(1, 16),
                         2 * length,
                         timeout);
-        Map<String, String> options = new TreeMap<>();
-        Explorable.of(system)
-                .settings()
-                .forEach((name, values) -> options.put(name, rng.oneOf(values)));
-        options.putAll(base.options());
+        Map<String, String> options = drawnOptions(rng);
         // Slower machines would never elect a leader, or answer in time.
         long slowest =
                 Math.min(
@@ -111,6 +111,73 @@ final class Swarm {
                                 : rng.oneOf(List.of(OperationMix.values())),
                         timing),
                 length);
+    }
+
+    private Map<String, String> drawnOptions(Rng rng) {
+        Map<String, String> options = new TreeMap<>();
+        Explorable.of(system)
+                .settings()
+                .forEach((name, values) -> options.put(name, rng.oneOf(values)));
+        options.putAll(base.options());
+        return options;
+    }
+
+    /// As [#drawn], for an application: speeds, rate and timeout follow from what its operations take.
+    Candidate drawnForApplication(Calibration calibration, long unitNanos, Rng rng) {
+        Timing timing = calibration.drawTiming(rng);
+        long length =
+                space.either(
+                        Space.Part.TIME,
+                        base.time().toNanos(),
+                        rng.logBetween(8 * unitNanos, 20 * unitNanos));
+        long rate =
+                Math.min(
+                        rng.logBetween(100, 400) * SECOND / length,
+                        SECOND / calibration.operationNanosAt(timing));
+        Size size =
+                new Size(
+                        base.nodes(),
+                        applicationClients(),
+                        Math.max(1, rate),
+                        (int) rng.logBetween(1, 16),
+                        2 * length,
+                        calibration.drawTimeout(timing, rng));
+        return new Candidate(
+                scenario(spec(size, rng.seed(), drawnOptions(rng)), OperationMix.NONE, timing),
+                length);
+    }
+
+    /// Operations for the bursts of an application, with its usual settings on quick machines.
+    Scenario calmSupply() {
+        return supply(3, 15 * SECOND, base.seed(), base.options(), Timing.CALM.forApplication(0));
+    }
+
+    Scenario drawnSupply(Calibration calibration, Rng rng) {
+        Timing timing = calibration.drawTiming(rng);
+        return supply(
+                (int) rng.between(1, 4),
+                calibration.drawTimeout(timing, rng),
+                rng.seed(),
+                drawnOptions(rng),
+                timing);
+    }
+
+    private Scenario supply(
+            int keys, long timeoutNanos, long seed, Map<String, String> options, Timing timing) {
+        RunSpec spec =
+                spec(
+                        new Size(base.nodes(), applicationClients(), 1, keys, SECOND, timeoutNanos),
+                        seed,
+                        options);
+        return scenario(
+                spec.withClientPace(1, spec.timeout())
+                        .withTime(Duration.ofSeconds(SUPPLIED_OPERATIONS)),
+                OperationMix.NONE,
+                timing);
+    }
+
+    private int applicationClients() {
+        return Math.clamp(12L * base.services().clientNodes().size(), 20, RunSpec.MAX_CLIENTS);
     }
 
     /// Slow machines widen the moments in which things can cross.

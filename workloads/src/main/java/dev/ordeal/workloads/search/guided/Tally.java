@@ -34,7 +34,7 @@ final class Tally {
         Observation seen = line.lesson().observation();
         tries++;
         results.merge(seen.result(), 1, Integer::sum);
-        virtualNanos += seen.virtualNanos();
+        virtualNanos += seen.activeNanos();
         if (!seen.behaviours().isEmpty()) {
             curve.put(tries, behavioursAfter(tries) + seen.behaviours().size());
         }
@@ -67,7 +67,7 @@ final class Tally {
         return discoveries.stream().anyMatch(found -> signature.equals(found.signature()));
     }
 
-    SearchSummary summary(Reach reach, KnownBugs known) {
+    SearchSummary summary(Reach reach, SearchBounds bounds, KnownBugs known) {
         Predicate<Discovery> isKnown =
                 found -> found.signature() != null && known.contains(found.signature().id());
         List<Integer> points =
@@ -82,7 +82,8 @@ final class Tally {
                 reach,
                 List.copyOf(doubts.values()),
                 discoveries.stream().filter(isKnown.negate()).toList(),
-                discoveries.stream().filter(isKnown).toList());
+                discoveries.stream().filter(isKnown).toList(),
+                bounds);
     }
 
     long virtualNanos() {

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.search.guided;
 
-import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
@@ -39,10 +38,11 @@ record TryResult(
         return cut == Outcome.Cause.NOT_STARTED || cut == Outcome.Cause.UNANSWERED;
     }
 
-    /// Whether its machines are drawn, and no fault can have kept it from starting.
+    /// Whether it starts with drawn speeds or settings, and no fault can have kept it from starting.
     private static boolean mayBeTooSlow(Scenario plan) {
         return plan.timing() != null
-                && !plan.timing().equals(Timing.CALM)
+                && !plan.timing().equals(plan.timing().withCalmSpeeds())
+                && (!plan.timing().startsFast() || !plan.spec().options().isEmpty())
                 && plan.plan().strikes().stream()
                         .map(Strike::trigger)
                         .noneMatch(trigger -> trigger != null && trigger.inStart());

@@ -7,6 +7,7 @@ import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.search.Rng;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +120,7 @@ record BareQuorums() implements FaultStrategy {
                                         ? 1
                                         : 2,
                                 EventRule.isAfter(exchange.event, rng))
+                        .at(Objects.requireNonNull(window.replicas()))
                         .ofRelay();
         List<Strike> strikes = new ArrayList<>();
         long delay;

@@ -64,7 +64,7 @@ public final class EventCatalog {
         return kind.startsWith(Event.LOG + " ");
     }
 
-    static boolean writesOrSyncs(String kind) {
+    public static boolean writesOrSyncs(String kind) {
         return kind.startsWith("write ") || kind.startsWith("fsync ");
     }
 

@@ -13,7 +13,9 @@ record LinkByLink() implements FaultStrategy {
     @Override
     public int weight(Window window) {
         Timing timing = window.timing();
-        return timing.latencyNanos() > window.electionNanos() / 100 && !timing.cutsReset()
+        return window.replicas() != null
+                        && timing.latencyNanos() > window.electionNanos() / 100
+                        && !timing.cutsReset()
                 ? Weights.SWIZZLES_ON_SLOW_LINKS
                 : Weights.SWIZZLES;
     }

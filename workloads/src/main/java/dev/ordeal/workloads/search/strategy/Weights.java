@@ -130,5 +130,19 @@ public final class Weights {
     public static final int DELAY_MESSAGE_PERCENT = 50;
     public static final int STARVE_AT_DISK_EVENT_PERCENT = 70;
 
+    // ApplicationPlanner
+    public static final int APPLICATION_CUTS_RESET_PERCENT = 60;
+    public static final int PATIENT_CLIENTS_PERCENT = 80;
+    public static final int AT_REPLICAS_PERCENT = 70;
+
+    // TimeScale
+    public static final int LONGEST_DURATION_PERCENT = 50;
+    public static final int AROUND_TIMER_PERCENT = 70;
+
+    // Episodes
+    public static final int QUIET_TIME_PERCENT = 15;
+    public static final int AFTER_EVENT_PERCENT = 50;
+    public static final int LEADING_OPERATION_PERCENT = 35;
+
     private Weights() {}
 }

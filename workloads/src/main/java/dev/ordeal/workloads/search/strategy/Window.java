@@ -3,6 +3,7 @@ package dev.ordeal.workloads.search.strategy;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Rng;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param spec of the try, with the faults that may strike
 /// @param electionNanos how long this system takes to replace a leader: the unit of all durations
 /// @param pace the user's; null: there is none
+/// @param replicas the nodes that form quorums; null: none do
 public record Window(
         RunSpec spec,
         long fromNanos,
@@ -23,8 +25,45 @@ public record Window(
         Timing timing,
         @Nullable FaultPace pace,
         EventCatalog events,
-        Rng rng) {
+        Rng rng,
+        @Nullable Service replicas) {
     public static final long MILLI = 1_000_000;
+    public static final long SECOND = 1_000 * MILLI;
+
+    /// A window for a system whose nodes are all replicas.
+    public Window(
+            RunSpec spec,
+            long fromNanos,
+            long toNanos,
+            long electionNanos,
+            Timing timing,
+            @Nullable FaultPace pace,
+            EventCatalog events,
+            Rng rng) {
+        this(
+                spec,
+                fromNanos,
+                toNanos,
+                electionNanos,
+                timing,
+                pace,
+                events,
+                rng,
+                new Service("", spec.services().nodes(), List.of()));
+    }
+
+    public Window narrowed(List<Fault> faults, @Nullable Service onlyReplicas) {
+        return new Window(
+                spec.with(faults),
+                fromNanos,
+                toNanos,
+                electionNanos,
+                timing,
+                pace,
+                events,
+                rng,
+                onlyReplicas);
+    }
 
     /// How long a message, an fsync and the answer take.
     long roundTripNanos() {
@@ -33,7 +72,7 @@ public record Window(
 
     /// How many nodes can be away while a majority is left.
     int minority() {
-        return (spec.nodes() - 1) / 2;
+        return replicas == null ? 0 : (replicas.nodes().size() - 1) / 2;
     }
 
     long lengthNanos() {
@@ -71,7 +110,8 @@ public record Window(
     Window part() {
         long length = rng.between(lengthNanos() / 2, lengthNanos());
         long from = rng.between(fromNanos, toNanos - length);
-        return new Window(spec, from, from + length, electionNanos, timing, pace, events, rng);
+        return new Window(
+                spec, from, from + length, electionNanos, timing, pace, events, rng, replicas);
     }
 
     long anyTime() {

@@ -1,0 +1,183 @@
+package dev.ordeal.workloads.search.guided;
+
+import static dev.ordeal.workloads.search.strategy.Window.MILLI;
+import static dev.ordeal.workloads.search.strategy.Window.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.RunRules;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.application.Calibration;
+import dev.ordeal.workloads.search.application.Measurements;
+import dev.ordeal.workloads.search.application.Site;
+import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.workload.DescribedWorkload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ApplicationPlannerTest {
+    private static final List<Site> SITES =
+            List.of(new Site("api", "send UPDATE *"), new Site("db", "fsync wal"));
+
+    @TempDir private Path directory;
+    private List<String> replicated = List.of();
+
+    private Space space(Set<Space.Part> fixed) throws IOException {
+        Path file =
+                Files.writeString(
+                        directory.resolve("ordeal.yaml"),
+                        """
+                        name: app
+                        services:
+                          db: {start: [sleep, "1"], count: 3, ports: [5000]}
+                          api: {start: [sleep, "1"], count: 2, ports: {client: 8000}}
+                        operations:
+                          buy: {http: "POST /{key}/{value}"}
+                          close: {http: "POST /{key}", at: end}
+                        tolerates: {"kill:api": false}
+                        """);
+        RunSpec calm =
+                new RunSpec(
+                        new DescribedWorkload(OwnLoad.OPERATIONS, null, 1),
+                        file.toString(),
+                        List.of(),
+                        Duration.ofSeconds(5),
+                        1,
+                        5,
+                        10,
+                        40,
+                        2,
+                        Duration.ofSeconds(1),
+                        RunSpec.ClusterKind.VIRTUAL,
+                        null,
+                        true,
+                        false);
+        return new Space(
+                calm.with(Space.defaultFaults(calm)), RunRules.DEFAULT, fixed, null, null, null);
+    }
+
+    /// Draws whole generations, and tells the search that every strike took effect.
+    private List<Scenario> tries(GuidedPlans search, int count, ExitCode result) {
+        Calibration calibration =
+                new Calibration(50 * MILLI, 60, 2, SECOND, 0, List.of(), List.of(), replicated);
+        List<Scenario> plans = new ArrayList<>();
+        while (plans.size() < count) {
+            for (Scenario plan :
+                    LongStream.range(search.tries(), search.size())
+                            .mapToObj(search::plan)
+                            .toList()) {
+                assertThat(search.plan(search.tries())).isEqualTo(plan);
+                plans.add(plan);
+                Measurements measured =
+                        new Measurements(
+                                1,
+                                40 * SECOND,
+                                90 * SECOND,
+                                List.of(
+                                        new Measurements.Timer(
+                                                "api", 30 * SECOND, plans.size() == 2),
+                                        new Measurements.Timer("db", 300 * SECOND, false)),
+                                plan.plan().strikes().stream().map(Strike::id).toList(),
+                                SITES,
+                                calibration);
+                search.learn(
+                        search.delta(new Observation(result, "", "", 1, 0, Map.of(), measured)));
+            }
+        }
+        return plans;
+    }
+
+    private static Stream<Strike> strikes(List<Scenario> plans) {
+        return plans.stream().flatMap(plan -> plan.plan().strikes().stream());
+    }
+
+    private static List<Trigger> relays(List<Scenario> plans) {
+        return strikes(plans)
+                .map(Strike::trigger)
+                .filter(trigger -> trigger != null && trigger.inRelay())
+                .toList();
+    }
+
+    @Test
+    void allCombinationsAreTriedMildOnesFirst() throws IOException {
+        Space space = space(Set.of());
+        GuidedPlans search = new GuidedPlans(space);
+        List<Scenario> plans = tries(search, 25, ExitCode.VALID);
+
+        assertThat(strikes(plans).map(strike -> strike.fault().kind()).distinct())
+                .containsSubsequence("hold", "kill", "power");
+        assertThat(
+                        strikes(plans)
+                                .map(Strike::fault)
+                                .filter(fault -> fault.needs().contains(Control.KILL)))
+                .allMatch(fault -> fault.text().endsWith(":db"));
+        assertThat(strikes(plans)).anyMatch(strike -> strike.durationNanos() > 300 * SECOND);
+        assertThat(relays(plans)).isEmpty();
+        for (Scenario plan : plans) {
+            Timing timing = Objects.requireNonNull(plan.timing());
+            assertThat(timing.startsFast()).isTrue();
+            assertThat(plan.spec().timeout().toNanos())
+                    .isGreaterThan(10 * 60 * timing.latencyNanos());
+            assertThat(plan.plan().arrivals())
+                    .allMatch(arrival -> arrival.operation().f().equals("buy"));
+        }
+        assertThat(PlanJson.read(PlanJson.write(plans.get(3)))).isEqualTo(plans.get(3));
+        SearchBounds bounds = search.bounds(space);
+        assertThat(bounds.untried()).isZero();
+        assertThat(bounds.faultsOff())
+                .contains("kill:api", "power:api", "clock")
+                .doesNotContain("kill:db", "pause");
+        assertThat(bounds.sentences())
+                .contains(
+                        "Longest fault: 40 s; longest uptime of a node: 90 s",
+                        "Timers that never fired: 300 s in db");
+    }
+
+    @Test
+    void aTryWithoutAVerdictExtendsNoBound() throws IOException {
+        Space space = space(Set.of());
+        GuidedPlans search = new GuidedPlans(space);
+        tries(search, 9, ExitCode.UNDECIDED);
+        assertThat(search.bounds(space).grid()).isNotEmpty().allMatch(cell -> cell.tries() == 0);
+        assertThat(search.bounds(space).longestFaultNanos()).isZero();
+    }
+
+    @Test
+    void quorumsStayInTheServiceThatReplicates() throws IOException {
+        replicated = List.of("db");
+        assertThat(relays(tries(new GuidedPlans(space(Set.of())), 25, ExitCode.VALID)))
+                .isNotEmpty()
+                .allMatch(trigger -> new NodeId("db").equals(trigger.node()));
+    }
+
+    @Test
+    void whatTheUserGivesIsNotDrawn() throws IOException {
+        Space space = space(EnumSet.allOf(Space.Part.class));
+        for (Scenario plan : tries(new GuidedPlans(space), 9, ExitCode.VALID)) {
+            assertThat(plan.spec())
+                    .usingRecursiveComparison()
+                    .ignoringFields("seed", "faults")
+                    .isEqualTo(space.base());
+            assertThat(Objects.requireNonNull(plan.timing()).loadTimeoutNanos()).isZero();
+        }
+    }
+}

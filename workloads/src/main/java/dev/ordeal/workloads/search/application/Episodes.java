@@ -1,0 +1,262 @@
+package dev.ordeal.workloads.search.application;
+
+import static dev.ordeal.workloads.search.strategy.Window.MILLI;
+import static dev.ordeal.workloads.search.strategy.Window.SECOND;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.CallFault;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.nemesis.system.Service;
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.strategy.Weights;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Builds the load and the strikes of one try, episode by episode.
+///
+/// ```
+/// quiet    burst          burst   burst    recovery    reads
+///          ||||||||        ||||   ||||                 | | |
+///            [------ fault ------]
+/// ```
+///
+/// The first burst leads to the event. The second one acts when leases have expired, and the third meets what was held back.
+public final class Episodes {
+    static final int SURVEYED_OF_KIND = 3;
+
+    private static final int FIRST_BURST = 10;
+    private static final int LATER_BURST = 4;
+    private static final long SURVEY_IDLE_NANOS = 10 * SECOND;
+
+    /// Docker's default for `stop_grace_period`.
+    private static final long GRACE_NANOS = 10 * SECOND;
+
+    /// What the user or a description has fixed; 0 for what is drawn.
+    ///
+    /// @param gapNanos between two operations of a burst
+    public record Fixed(long gapNanos, long faultNanos) {}
+
+    private final Scenario supply;
+    private final Services services;
+    private final Timing timing;
+    private final Calibration calibration;
+    private final TimeScale scale;
+    private final Fixed fixed;
+    private final Rng rng;
+    private final BurstLoad load;
+    private final long operationNanos;
+    private final boolean runsCommands;
+    private final List<Strike> strikes = new ArrayList<>();
+    private final Map<Integer, Combination> combinations = new HashMap<>();
+    private long nowNanos = MILLI;
+    private int episodes;
+
+    /// @param supply a plan without strikes, with many more operations than are needed
+    public Episodes(
+            Scenario supply, Calibration calibration, TimeScale scale, Fixed fixed, Rng rng) {
+        this.supply = supply;
+        this.calibration = calibration;
+        this.scale = scale;
+        this.fixed = fixed;
+        this.rng = rng;
+        services = supply.spec().services();
+        timing = Objects.requireNonNull(supply.timing());
+        load = new BurstLoad(supply);
+        operationNanos = calibration.operationNanosAt(timing);
+        runsCommands = supply.spec().workload().own().map(OwnLoad::pace).isPresent();
+    }
+
+    /// Each kind of operation alone, so that its round trips can be counted; then many at once; then nothing, for the timers.
+    public void addSurvey() {
+        List<String> kinds = load.kinds();
+        long gap = Math.max(fixed.gapNanos, Math.min(SECOND / 3, scale.maxNanos() / 10));
+        for (int i = 0; i < SURVEYED_OF_KIND * kinds.size(); i++) {
+            String kind = kinds.get(i % kinds.size());
+            load.add(nowNanos, operation -> operation.f().equals(kind));
+            nowNanos += gap;
+        }
+        for (int key = 0; key < 3; key++) {
+            nowNanos = burst(nowNanos, FIRST_BURST, MILLI << (2 * key), load.onKey(key), "") + gap;
+        }
+        nowNanos += SURVEY_IDLE_NANOS;
+    }
+
+    /// Takes a node away for long, and asks at growing intervals whether the others have taken over.
+    public void addFailover(Fault fault, NodeId node) {
+        Strike strike = strike(nowNanos, scale.maxNanos(), fault);
+        strikes.add(
+                strike.resolved(nowNanos, strike.aimedAt(node, services.nodes()).orElseThrow()));
+        for (long after = 20 * MILLI; after < strike.durationNanos(); after *= 2) {
+            burst(nowNanos + after, 2, MILLI, operation -> !operation.reads(), "");
+        }
+        nowNanos = load.readAll(strike.endNanos() + recoveryNanos(), operationNanos) + SECOND;
+    }
+
+    public void addQuietTime() {
+        nowNanos += scale.draw(rng);
+    }
+
+    /// Adds an episode with one fault, or with several that overlap. Its operations share a key, so that they conflict.
+    public void add(List<Combination> cells) {
+        Predicate<Operation> onKey = load.onKey(episodes++);
+        if (cells.getFirst().column() == GridFault.OVERLAP) {
+            addOverlap(cells.getFirst(), onKey);
+            return;
+        }
+        if (rng.percent(Weights.QUIET_TIME_PERCENT)) {
+            addQuietTime();
+        }
+        long end = nowNanos;
+        for (Combination cell : cells) {
+            end = Math.max(end, addFault(cell, onKey));
+            nowNanos = rng.between(nowNanos, strikes.getLast().endNanos());
+        }
+        nowNanos = load.readAll(end, Math.max(fixed.gapNanos, operationNanos)) + 2 * operationNanos;
+    }
+
+    private void addOverlap(Combination cell, Predicate<Operation> onKey) {
+        long held = operationNanos * rng.between(3, 6);
+        long end = burst(nowNanos, FIRST_BURST + LATER_BURST, operationNanos, onKey, cause(cell));
+        addStrike(cell, nowNanos, held);
+        addStrike(cell, (nowNanos + end) / 2, held);
+        nowNanos =
+                load.readAll(end + held, Math.max(fixed.gapNanos, operationNanos))
+                        + 2 * operationNanos;
+    }
+
+    /// @return when the application has probably recovered
+    private long addFault(Combination cell, Predicate<Operation> onKey) {
+        GridFault column = cell.column();
+        long gap = rng.logBetween(operationNanos / 3, 2 * operationNanos);
+        long begin = nowNanos;
+        if (cell.site().event().equals(Site.UNDER_LOAD) && column != GridFault.OUTSIDE_LATE) {
+            long end =
+                    burst(
+                            begin + MILLI,
+                            3 * FIRST_BURST,
+                            column.restarts() ? recoveryNanos() / FIRST_BURST : gap,
+                            onKey,
+                            "");
+            // Background jobs come a little later than their requests.
+            long lasting = column.restarts() ? MILLI : end - begin + SECOND;
+            return Math.max(end, begin + addStrike(cell, begin, lasting)) + recoveryNanos(column);
+        }
+        boolean isIdle = cell.site().kind() == Site.Kind.IDLE;
+        long latestBegin =
+                burst(begin + MILLI, isIdle ? LATER_BURST : FIRST_BURST, gap, onKey, cause(cell));
+        if (isIdle) {
+            begin = latestBegin + Math.min(scale.maxNanos(), 2 * SECOND);
+            latestBegin = begin;
+        }
+        boolean isBrief =
+                column.restarts() && !isIdle && rng.percent(Weights.IMMEDIATE_RESTART_PERCENT);
+        long duration = addStrike(cell, begin, isBrief ? MILLI : scale.draw(rng));
+        long late = begin + duration - Math.max(duration / 20, 2 * LATER_BURST * gap);
+        if (late > latestBegin && !isIdle) {
+            burst(late, LATER_BURST, gap, onKey, cause(cell));
+        }
+        long end = latestBegin + duration;
+        if (!column.restarts()) {
+            end = load.readAll(end + operationNanos, Math.max(fixed.gapNanos, gap));
+            end = burst(end, LATER_BURST, gap, onKey, "");
+        }
+        return end + recoveryNanos(column);
+    }
+
+    private long recoveryNanos() {
+        return Math.min(scale.maxNanos(), SECOND + 2 * calibration.startNanos());
+    }
+
+    private long recoveryNanos(GridFault column) {
+        boolean stops = column == GridFault.STOP || column == GridFault.ROLLING_STOP;
+        return Math.min(
+                scale.maxNanos(),
+                (column.restarts() ? recoveryNanos() : SECOND) + (stops ? GRACE_NANOS : 0));
+    }
+
+    private String cause(Combination cell) {
+        return calibration.operationBefore(cell.site()).orElse("");
+    }
+
+    /// @param leading the kind of the first operation and of many others; empty: any
+    /// @return the time after the last operation
+    private long burst(
+            long fromNanos, int size, long gapNanos, Predicate<Operation> wanted, String leading) {
+        long gap = fixed.gapNanos > 0 ? fixed.gapNanos : gapNanos;
+        long at = fromNanos;
+        // A test command is many requests, and far more expensive than one.
+        for (int i = 0; i < (runsCommands ? Math.max(1, size / 5) : size); i++) {
+            boolean leads =
+                    !leading.isEmpty()
+                            && (i == 0 || rng.percent(Weights.LEADING_OPERATION_PERCENT));
+            load.add(at, leads ? wanted.and(operation -> operation.f().equals(leading)) : wanted);
+            at += rng.between(0, 2 * gap);
+        }
+        return at;
+    }
+
+    /// @return its duration
+    private long addStrike(Combination cell, long atNanos, long durationNanos) {
+        Strike strike = strike(atNanos, durationNanos, cell.fault());
+        strikes.add(cell.site().hasEvent() ? strike.triggeredBy(trigger(cell)) : strike);
+        combinations.put(strike.id(), cell);
+        return strike.durationNanos();
+    }
+
+    private Strike strike(long atNanos, long durationNanos, Fault fault) {
+        return new Strike(
+                strikes.size() + 1,
+                atNanos,
+                fixed.faultNanos > 0 ? fixed.faultNanos : durationNanos,
+                fault,
+                rng.seed());
+    }
+
+    private Trigger trigger(Combination cell) {
+        Site site = cell.site();
+        Service service = services.named(site.service());
+        if (cell.column() == GridFault.STOP) {
+            // The signal comes while the program waits for the response.
+            return new Trigger(site.event(), 1, true)
+                    .at(service)
+                    .delayed(timing.latencyNanos() / 2);
+        }
+        boolean losesReply = cell.column() == GridFault.PARTITION && site.kind() == Site.Kind.REPLY;
+        boolean isAfter =
+                !(cell.fault() instanceof CallFault)
+                        && !losesReply
+                        && rng.percent(Weights.AFTER_EVENT_PERCENT);
+        return new Trigger(site.event(), 1, isAfter).at(service);
+    }
+
+    /// Adds a burst that shows whether the application still does its work after the last fault.
+    public void addLastBurst() {
+        nowNanos = burst(nowNanos, LATER_BURST, operationNanos, operation -> true, "") + SECOND;
+    }
+
+    /// The combinations of the strikes with these ids.
+    public List<Combination> combinationsOf(List<Integer> ids) {
+        return ids.stream()
+                .flatMap(id -> Stream.ofNullable(combinations.get(id)))
+                .distinct()
+                .toList();
+    }
+
+    public Scenario scenario() {
+        return supply.withArrivals(load.arrivals())
+                .withStrikes(strikes)
+                .until(Math.ceilDiv(nowNanos, MILLI) * MILLI);
+    }
+}

@@ -1,0 +1,195 @@
+package dev.ordeal.workloads.search.application;
+
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.system.Service;
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.application.GridFault.Stage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// All combinations of service, kind of event and fault that are known, and whose turn it is.
+public final class Grid {
+    /// Of each kind, for each service. More are mostly messages or files with random names.
+    private static final int MAX_SITES = 40;
+
+    private static final int MILD_PER_TRY = 16;
+    private static final int FAULTS_PER_TRY = 12;
+    private static final int POWER_FAILURES_PER_TRY = 8;
+    private static final int PAIRS_PER_TRY = 6;
+    private static final int PAIR_TRIES_BEFORE_POWER = 2;
+
+    /// From this turn on, power failures get their share even if a large grid still has milder combinations.
+    private static final int LATEST_TURN_OF_POWER = 16;
+
+    private final List<Fault> allowed;
+    private final Services services;
+    private final Set<Site> sites = new HashSet<>();
+
+    /// The sites that showed only under faults. Their events seldom come, so they get fewer turns.
+    private final Set<Site> rare = new HashSet<>();
+
+    private final Map<Combination, Integer> timesPlanned = new LinkedHashMap<>();
+    private int turns;
+    private int pairTries;
+
+    public Grid(List<Fault> allowed, Services services) {
+        this.allowed = allowed;
+        this.services = services;
+        add(Site.EVERYWHERE, false);
+        for (Service service : services.all()) {
+            add(new Site(service.name(), Site.IDLE), false);
+            if (service.nodes().size() > 1) {
+                add(new Site(service.name(), Site.UNDER_LOAD), false);
+            }
+        }
+    }
+
+    /// Whether [#add] would change anything.
+    public boolean lacks(Site site) {
+        return !sites.contains(site)
+                && sites.stream()
+                                .filter(other ->
+                                        other.service().equals(site.service())
+                                                && other.kind() == site.kind())
+                                .count()
+                        < MAX_SITES;
+    }
+
+    public void add(Site site, boolean isRare) {
+        if (!lacks(site)) {
+            return;
+        }
+        sites.add(site);
+        if (isRare) {
+            rare.add(site);
+        }
+        for (GridFault column : GridFault.values()) {
+            column.at(site, allowed, services)
+                    .ifPresent(fault -> timesPlanned.put(new Combination(site, column, fault), 0));
+        }
+    }
+
+    /// Leaves out a service that no fault can hit, because it ends before the load.
+    public void remove(String service) {
+        timesPlanned.keySet().removeIf(cell -> cell.site().service().equals(service));
+    }
+
+    public List<Combination> combinations() {
+        return List.copyOf(timesPlanned.keySet());
+    }
+
+    /// Whether it has power failures, and their turn has not come yet.
+    public boolean postponesPower() {
+        return !of(Stage.POWER).isEmpty()
+                && of(Stage.POWER).stream().allMatch(cell -> planned(cell) == 0);
+    }
+
+    /// The episodes of the next try, each with one combination or a pair; empty if the stage whose turn it is has none.
+    public List<List<Combination>> takeTurn(Rng rng) {
+        int turn = turns++;
+        if (turn >= LATEST_TURN_OF_POWER && turn % 4 == 0 && isOpen(Stage.POWER)) {
+            return powerFailures(rng);
+        }
+        // After two tries, many mild combinations share the turns with the next stage.
+        if (isOpen(Stage.MILD) && (turn < 2 || turn % 3 == 1 || !isOpen(Stage.SINGLE))) {
+            return take(queue(Stage.MILD, rng), MILD_PER_TRY);
+        }
+        if (isOpen(Stage.SINGLE)) {
+            return take(queue(Stage.SINGLE, rng), FAULTS_PER_TRY);
+        }
+        if (pairTries < PAIR_TRIES_BEFORE_POWER && !of(Stage.SINGLE).isEmpty()) {
+            return pairs(rng);
+        }
+        if (isOpen(Stage.POWER)) {
+            return powerFailures(rng);
+        }
+        return switch (turn % 6) {
+            case 1 -> take(queue(Stage.MILD, rng), MILD_PER_TRY);
+            case 3 -> pairs(rng);
+            case 5 -> powerFailures(rng);
+            default -> take(queue(Stage.SINGLE, rng), FAULTS_PER_TRY);
+        };
+    }
+
+    /// Up to so many combinations with a single fault at a usual site, out of turn.
+    public List<Combination> sample(int count, Rng rng) {
+        List<Combination> cells = of(Stage.SINGLE);
+        cells.removeIf(cell -> rare.contains(cell.site()));
+        Collections.shuffle(cells, rng.random());
+        return cells.stream().limit(count).toList();
+    }
+
+    private List<List<Combination>> pairs(Rng rng) {
+        pairTries++;
+        return Stream.generate(() -> sample(2, rng))
+                .limit(PAIRS_PER_TRY)
+                .filter(pair -> !pair.isEmpty())
+                .toList();
+    }
+
+    /// Of one service, so that a finding can name it.
+    private List<List<Combination>> powerFailures(Rng rng) {
+        List<Combination> queue = queue(Stage.POWER, rng);
+        return take(
+                queue.stream()
+                        .filter(cell ->
+                                cell.site().service().equals(queue.getFirst().site().service()))
+                        .toList(),
+                POWER_FAILURES_PER_TRY);
+    }
+
+    private List<List<Combination>> take(List<Combination> queue, int count) {
+        List<Combination> taken =
+                queue.stream()
+                        .limit(count)
+                        .sorted(Comparator.comparing(Combination::column))
+                        .toList();
+        taken.forEach(cell -> timesPlanned.merge(cell, 1, Integer::sum));
+        return taken.stream().map(List::of).toList();
+    }
+
+    /// Those that were planned least come first. Services take turns, so that one with many events does not keep the others waiting.
+    private List<Combination> queue(Stage stage, Rng rng) {
+        List<Combination> cells = of(stage);
+        Collections.shuffle(cells, rng.random());
+        cells.sort(
+                Comparator.comparingInt(this::round)
+                        .thenComparing(cell -> cell.site().onlyReads()));
+        Map<String, Integer> lengths = new HashMap<>();
+        Map<Combination, Integer> places = new HashMap<>();
+        cells.forEach(
+                cell -> places.put(cell, lengths.merge(cell.site().service(), 1, Integer::sum)));
+        cells.sort(
+                Comparator.comparingInt(this::round)
+                        .thenComparingInt(cell -> places.getOrDefault(cell, 0)));
+        return cells;
+    }
+
+    private int round(Combination cell) {
+        return rare.contains(cell.site()) ? 3 * planned(cell) + 1 : planned(cell);
+    }
+
+    private int planned(Combination cell) {
+        return timesPlanned.getOrDefault(cell, 0);
+    }
+
+    private boolean isOpen(Stage stage) {
+        return of(stage).stream().anyMatch(cell -> round(cell) == 0);
+    }
+
+    private List<Combination> of(Stage stage) {
+        return timesPlanned.keySet().stream()
+                .filter(cell -> cell.column().stage == stage)
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+}

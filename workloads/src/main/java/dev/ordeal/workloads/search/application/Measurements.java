@@ -1,0 +1,157 @@
+package dev.ordeal.workloads.search.application;
+
+import static dev.ordeal.workloads.search.strategy.Window.SECOND;
+
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.virtual.world.ProgramTimers;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.coverage.Features;
+import java.io.Serializable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// How far one try went. A journal stores these components.
+///
+/// @param activeNanos the virtual seconds in which an operation began, or a fault began or ended
+/// @param struck the ids of the strikes that took effect. Like the next two, it is measured only of applications
+/// @param calibration null unless the try had no strikes
+public record Measurements(
+        long activeNanos,
+        long longestFaultNanos,
+        long longestUptimeNanos,
+        List<Timer> timers,
+        List<Integer> struck,
+        List<Site> sites,
+        @Nullable Calibration calibration)
+        implements Serializable {
+    private static final List<String> RESTARTS = List.of("kill", "power", "stop");
+
+    /// A sleep or timeout of a program, and whether it ever ran out.
+    public record Timer(String service, long nanos, boolean fired) implements Serializable {}
+
+    public static Measurements of(Scenario plan, Outcome outcome) {
+        History history = outcome.history();
+        Services services = plan.spec().services();
+        boolean isApplication =
+                plan.timing() != null && plan.timing().startsFast() && outcome.cut() == null;
+        Map<Site, Long> sites =
+                isApplication
+                        ? Site.allOf(
+                                outcome.trace().events(),
+                                services,
+                                Features.phaseNanos(history, RunPhase.LOAD),
+                                Features.phaseNanos(history, RunPhase.HEAL))
+                        : Map.of();
+        return new Measurements(
+                active(history),
+                longestFault(history),
+                services.nodes().stream()
+                        .mapToLong(node -> longestUptime(history, node.name()))
+                        .max()
+                        .orElse(0),
+                timers(outcome.trace().timers(), services),
+                isApplication
+                        ? history.nemesis(NemesisEvent.FaultProbed.class)
+                                .filter(NemesisEvent.FaultProbed::effective)
+                                .map(probe -> probe.fault().id())
+                                .distinct()
+                                .toList()
+                        : List.of(),
+                List.copyOf(sites.keySet()),
+                isApplication && plan.plan().strikes().isEmpty()
+                        ? Calibration.of(outcome, services, sites)
+                        : null);
+    }
+
+    /// Without what a search knows already.
+    public Measurements keeping(Predicate<Timer> isNewTimer, Predicate<Site> isNewSite) {
+        return new Measurements(
+                activeNanos,
+                longestFaultNanos,
+                longestUptimeNanos,
+                timers.stream().filter(isNewTimer).toList(),
+                struck,
+                sites.stream().filter(isNewSite).toList(),
+                calibration);
+    }
+
+    private static long active(History history) {
+        LongStream faults =
+                Stream.concat(
+                                history.nemesis(NemesisEvent.FaultInjected.class),
+                                history.nemesis(NemesisEvent.FaultLifted.class))
+                        .mapToLong(event -> event.timeNanos());
+        long seconds =
+                LongStream.concat(
+                                faults,
+                                IntStream.range(0, history.size()).mapToLong(history::invokedNanos))
+                        .map(nanos -> nanos / SECOND)
+                        .distinct()
+                        .count();
+        return Math.min(history.endNanos(), seconds * SECOND);
+    }
+
+    /// The ways of TCP are no outage, however long they last.
+    private static long longestFault(History history) {
+        Map<Integer, Long> beganNanos = new HashMap<>();
+        long longest = 0;
+        for (NemesisEvent event : history.nemesis()) {
+            if (event instanceof NemesisEvent.FaultInjected struck) {
+                beganNanos.put(struck.fault().id(), struck.timeNanos());
+            } else if (event instanceof NemesisEvent.FaultLifted lifted
+                    && !lifted.fault().kind().equals("tcp")) {
+                longest =
+                        Math.max(
+                                longest,
+                                lifted.timeNanos()
+                                        - beganNanos.getOrDefault(
+                                                lifted.fault().id(), lifted.timeNanos()));
+            }
+        }
+        return longest;
+    }
+
+    private static long longestUptime(History history, String node) {
+        long upSince = 0;
+        long longest = 0;
+        for (NemesisEvent event : history.nemesis()) {
+            if (event instanceof NemesisEvent.FaultInjected struck
+                    && RESTARTS.contains(struck.fault().kind())
+                    && struck.nodes().contains(node)) {
+                longest = Math.max(longest, struck.timeNanos() - upSince);
+                upSince = history.endNanos();
+            } else if (event instanceof NemesisEvent.FaultLifted lifted
+                    && RESTARTS.contains(lifted.fault().kind())
+                    && lifted.nodes().contains(node)) {
+                upSince = lifted.timeNanos();
+            }
+        }
+        return Math.max(longest, history.endNanos() - upSince);
+    }
+
+    /// A length that was hardly ever set may be round by chance, unless it is very round.
+    private static List<Timer> timers(List<ProgramTimers.Count> counts, Services services) {
+        Map<String, String> serviceOf = Site.servicesByNode(services);
+        return counts.stream()
+                .filter(count ->
+                        count.nanos() > 0
+                                && (count.set() >= 3 || count.nanos() % (5 * SECOND) == 0))
+                .map(count ->
+                        new Timer(
+                                serviceOf.getOrDefault(count.machine(), count.machine()),
+                                count.nanos(),
+                                count.fired() > 0))
+                .distinct()
+                .toList();
+    }
+}

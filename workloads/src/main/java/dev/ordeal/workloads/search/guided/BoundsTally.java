@@ -1,0 +1,68 @@
+package dev.ordeal.workloads.search.guided;
+
+import dev.ordeal.workloads.search.application.Combination;
+import dev.ordeal.workloads.search.application.Measurements;
+import dev.ordeal.workloads.search.application.Measurements.Timer;
+import dev.ordeal.workloads.session.ExitCode;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Adds up the [Measurements] of tries to the bounds of their search. A try without a verdict extends no bound.
+final class BoundsTally {
+    private final Set<Timer> timers = new LinkedHashSet<>();
+    private final Map<Combination, Integer> tries = new HashMap<>();
+    private final Map<Combination, Integer> violations = new HashMap<>();
+    private long activeNanos;
+    private long longestFaultNanos;
+    private long longestUptimeNanos;
+
+    void add(Observation seen, List<Combination> struck) {
+        activeNanos += seen.activeNanos();
+        Measurements measured = seen.measurements();
+        boolean isViolated = seen.result() == ExitCode.VIOLATED;
+        if (measured == null || !(isViolated || seen.result() == ExitCode.VALID)) {
+            return;
+        }
+        timers.addAll(measured.timers());
+        longestFaultNanos = Math.max(longestFaultNanos, measured.longestFaultNanos());
+        longestUptimeNanos = Math.max(longestUptimeNanos, measured.longestUptimeNanos());
+        for (Combination cell : struck) {
+            tries.merge(cell, 1, Integer::sum);
+            violations.merge(cell, isViolated ? 1 : 0, Integer::sum);
+        }
+    }
+
+    boolean lacks(Timer timer) {
+        return !timers.contains(timer);
+    }
+
+    SearchBounds bounds(List<String> faultsOff, List<Combination> grid) {
+        return new SearchBounds(
+                activeNanos,
+                longestFaultNanos,
+                longestUptimeNanos,
+                timers.stream()
+                        .filter(timer ->
+                                timer.fired()
+                                        || lacks(new Timer(timer.service(), timer.nanos(), true)))
+                        .toList(),
+                faultsOff,
+                grid.stream()
+                        .sorted(
+                                Comparator.comparing((Combination cell) -> cell.site().service())
+                                        .thenComparing(cell -> cell.site().event())
+                                        .thenComparing(Combination::column))
+                        .map(cell ->
+                                new SearchBounds.Cell(
+                                        cell.site().service(),
+                                        cell.site().event(),
+                                        cell.column().words(),
+                                        tries.getOrDefault(cell, 0),
+                                        violations.getOrDefault(cell, 0)))
+                        .toList());
+    }
+}
