@@ -16,6 +16,7 @@ import java.util.TreeSet;
 public record DesiredState(
         SortedSet<Link> cut,
         SortedSet<NodeId> killed,
+        SortedSet<NodeId> silent,
         SortedSet<NodeId> stopped,
         SortedSet<NodeId> paused,
         SortedSet<NodeId> inElectionStorm,
@@ -30,6 +31,7 @@ public record DesiredState(
                         new TreeSet<>(),
                         new TreeSet<>(),
                         new TreeSet<>(),
+                        new TreeSet<>(),
                         new TreeSet<>());
         for (Injection injection : injections) {
             boolean unused =
@@ -37,6 +39,11 @@ public record DesiredState(
                         case Injection.Cut(var links) -> desired.cut.addAll(links);
                         case Injection.Killed(var nodes) -> desired.killed.addAll(nodes);
                         case Injection.Stopped(var nodes) -> desired.stopped.addAll(nodes);
+                        case Injection.Silenced(var nodes) -> {
+                            desired.silent.addAll(nodes);
+                            yield desired.killed.addAll(nodes);
+                        }
+                        case Injection.AtConnections tcp -> false;
                         case Injection.Paused(var nodes) -> desired.paused.addAll(nodes);
                         case Injection.PowerLoss(var nodes) -> desired.killed.addAll(nodes);
                         case Injection.DiskFailed(var failure, int strength, var nodes) ->

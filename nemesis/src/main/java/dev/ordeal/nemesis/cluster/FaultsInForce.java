@@ -168,6 +168,9 @@ final class FaultsInForce {
                 cluster.nodes().forEach(node -> watch.of(node).excuse(MEMBERS_CHANGE));
                 yield change().thenCompose(done -> administrator.strike(reconfigured));
             }
+            case Injection.Silenced(var victims) when isNew -> changePower(victims);
+            case Injection.AtConnections tcp when isNew ->
+                    workers.change(() -> host.tcp().orElseThrow().strike(tcp));
             case Injection.Stopped stop when isNew -> {
                 CompletableFuture<Void> signalled = stops.begin(stop);
                 RunThreads.supervise(cluster.scheduler(), recovering(stops.over(stop)));
@@ -182,6 +185,15 @@ final class FaultsInForce {
             }
             default -> change();
         };
+    }
+
+    /// Silences the machines that have no power, and ends the nodes that are losing it now.
+    private CompletableFuture<Void> changePower(Set<NodeId> losing) {
+        SortedSet<NodeId> silent = DesiredState.of(injections).silent();
+        return change(() -> {
+            host.tcp().orElseThrow().silence(silent);
+            losing.forEach(node -> lives.end(node, diskFaults.disks()::losePower));
+        });
     }
 
     /// Lets links fail or recover. Each state is timed from its beginning, so that slow changes do not accumulate.
@@ -219,6 +231,9 @@ final class FaultsInForce {
                     change().thenCompose(done -> onClocks(() -> clocks.heal(skewed)));
             case Injection.AtCall call ->
                     workers.change(() -> diskFaults.heal(call)).thenCompose(lifted -> change());
+            case Injection.Silenced silenced -> recovering(changePower(Set.of()));
+            case Injection.AtConnections tcp ->
+                    workers.change(() -> host.tcp().orElseThrow().heal(tcp));
             default -> recovering(change());
         };
     }
@@ -341,6 +356,11 @@ final class FaultsInForce {
             case Injection.Cut(var links) -> workers.ask(() -> prober.atLinks(links));
             case Injection.Killed(var nodes) ->
                     workers.ask(() -> killed(nodes, prober, expectEffect));
+            case Injection.AtConnections tcp ->
+                    CompletableFuture.completedFuture(
+                            host.tcp().orElseThrow().probe(tcp, expectEffect));
+            case Injection.Silenced(var nodes) ->
+                    workers.ask(() -> killed(nodes, prober, expectEffect));
             case Injection.Stopped(var nodes) ->
                     workers.ask(() -> killed(nodes, prober, expectEffect));
             case Injection.PowerLoss(var nodes) ->
@@ -394,6 +414,7 @@ final class FaultsInForce {
                 || injection instanceof Injection.AtOutside
                 || injection instanceof Injection.Maintained
                 || injection instanceof Injection.Reconfigured
+                || injection instanceof Injection.AtConnections
                 || injection instanceof Injection.Storm;
     }
 

@@ -63,6 +63,10 @@ record LiveControls(TestedSystem system, NodeHost host) {
                                     system.name()
                                             + " has no outside services: describe them under outside in ordeal.yaml")
                             .filter(why -> CallsOutside.of(system).isEmpty());
+            case TCP ->
+                    Optional.of(
+                                    "the kernel runs the connections of real nodes, so use --cluster virtual")
+                            .filter(why -> host.tcp().isEmpty());
             case CHORE ->
                     Optional.of(system.name() + " names no chores")
                             .filter(why -> Explorable.of(system).chores().isEmpty());

@@ -78,6 +78,11 @@ public interface NodeHost extends Shells, AutoCloseable {
         return Optional.empty();
     }
 
+    /// Empty unless it simulates the network.
+    default Optional<TcpControl> tcp() {
+        return Optional.empty();
+    }
+
     /// Empty unless it can run images without an engine.
     default Optional<ContainerHost> containers() {
         return Optional.empty();

@@ -252,7 +252,11 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
 
     private Finding process(NodeId node, Life expected) {
         Life life = host.life(node);
-        Address client = host.outside(node).listen().get(TestedSystem.CLIENT);
+        // A machine without power refuses no connection.
+        Address client =
+                desired.silent().contains(node)
+                        ? null
+                        : host.outside(node).listen().get(TestedSystem.CLIENT);
         boolean isClear =
                 switch (life) {
                     case RUNNING -> answers(node, Duration.ofMillis(800));

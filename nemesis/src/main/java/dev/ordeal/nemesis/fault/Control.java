@@ -37,6 +37,8 @@ public enum Control {
     OUTSIDE,
     /// Asks a node for a [Chore].
     CHORE,
+    /// Decides what becomes of the segments of each TCP connection.
+    TCP,
     /// Asks a process to shut down, with a signal that it can handle.
     STOP
 }

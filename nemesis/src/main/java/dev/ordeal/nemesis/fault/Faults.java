@@ -49,7 +49,9 @@ public final class Faults {
                         oneOrLeader.stream().map(GcPause::new),
                         Stream.of(RollingLaggard.Moment.values()).map(RollingLaggard::new),
                         Stream.of(new Replacement()),
-                        Stream.of(Stop.Scope.values()).map(Stop::new))
+                        Stream.of(Stop.Scope.values()).map(Stop::new),
+                        Stream.of(Tcp.Effect.values()).map(Tcp::new),
+                        Stream.of(new SilentPower()))
                 .flatMap(faults -> faults);
     }
 
@@ -145,6 +147,8 @@ public final class Faults {
         return faults.getFirst();
     }
 
+    /// `power:silent` must be named, so that `power` means the same on every cluster.
+    ///
     /// @param words a kind, and perhaps a variant
     private static List<Fault> variants(List<String> words) {
         if (words.getFirst().equals(OutsideFault.KIND)) {
@@ -152,7 +156,7 @@ public final class Faults {
         }
         return ALL.stream()
                 .filter(it ->
-                        words.equals(List.of(it.kind()))
+                        (words.equals(List.of(it.kind())) && !(it instanceof SilentPower))
                                 || words.equals(List.of(it.kind(), it.variant())))
                 .toList();
     }

@@ -88,6 +88,22 @@ public sealed interface Injection {
         }
     }
 
+    /// A [PowerLoss] in which the machines send nothing, not even the end of their connections.
+    record Silenced(SortedSet<NodeId> nodes) implements Injection {
+        public Silenced {
+            nodes = copyOf(nodes);
+        }
+    }
+
+    /// The connections of these nodes have a [Tcp] fault, with a strength in percent.
+    record AtConnections(Tcp.Effect effect, int strength, SortedSet<NodeId> nodes)
+            implements Injection {
+        public AtConnections {
+            strength = percent(strength);
+            nodes = copyOf(nodes);
+        }
+    }
+
     /// These links are impaired, with a strength in percent of the strongest impairment.
     record Impaired(Impairment impairment, int strength, SortedSet<Link> links)
             implements Injection {

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.NodeDisks;
 import dev.ordeal.nemesis.cluster.PublishedHost;
+import dev.ordeal.nemesis.cluster.TcpControl;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ClockReading;
@@ -53,6 +54,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
     private Set<Link> cut = Set.of();
     private Map<Link, Long> late = Map.of();
     private Map<NodeId, Double> reset = Map.of();
+    private final TcpControl tcp = new VirtualTcp(this);
     private boolean closed;
 
     /// The programs whose end has not yet woken [#awaitNews].
@@ -183,6 +185,11 @@ abstract class VirtualHost extends PublishedHost<Program> {
                         net.delay(one.process(), other.process(), delay);
                     }
                 }));
+    }
+
+    @Override
+    public Optional<TcpControl> tcp() {
+        return Optional.of(tcp);
     }
 
     @Override

@@ -354,6 +354,7 @@ public final class SimulatedCluster implements Cluster {
                     case THROTTLE -> "simulated messages have no size, so use network:slow";
                     case RESET ->
                             "simulated messages need no connection, so use network:duplicate, or --cluster virtual";
+                    case TCP -> "simulated messages need no connection, so use --cluster virtual";
                     case FAIL_SYNC ->
                             "a simulated fsync never fails, so use disk:full, or --cluster process";
                     case MEMBERSHIP, REPLACE_DISK ->
@@ -545,6 +546,9 @@ public final class SimulatedCluster implements Cluster {
         return switch (injection) {
             case Injection.Cut(var links) -> probeLinks(links, desired);
             case Injection.Stopped(var victims) -> probeProcesses(victims, desired);
+            case Injection.Silenced(var victims) -> probeProcesses(victims, desired);
+            case Injection.AtConnections tcp ->
+                    asked(() -> new ProbeResult(false, "no connections"));
             case Injection.Killed(var victims) -> probeProcesses(victims, desired);
             case Injection.Paused(var victims) -> probeProcesses(victims, desired);
             case Injection.PowerLoss(var victims) -> probeProcesses(victims, desired);

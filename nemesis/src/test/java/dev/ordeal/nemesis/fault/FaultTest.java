@@ -49,7 +49,7 @@ final class FaultTest {
 
     @Test
     void everyFaultIsReadAsItIsWritten() {
-        assertThat(Faults.all()).hasSize(49).doesNotHaveDuplicates();
+        assertThat(Faults.all()).hasSize(54).doesNotHaveDuplicates();
         for (Fault fault : Faults.all()) {
             assertThat(Faults.parse(fault.text())).isEqualTo(List.of(fault));
         }
@@ -64,6 +64,11 @@ final class FaultTest {
                 .hasMessageEndingWith(", or none. Did you mean \"kill\"?");
         assertThatThrownBy(() -> Faults.parse("partition:laeder"))
                 .hasMessageEndingWith("Did you mean \"partition:leader\"?");
+    }
+
+    @Test
+    void aSilentPowerFailureMustBeNamed() {
+        assertThat(Faults.parse("power")).hasSize(4).doesNotContain(Faults.named("power:silent"));
     }
 
     @Test
@@ -89,12 +94,12 @@ final class FaultTest {
                                 + text.replace(",kill", "")
                                 + "\"; choose from partition (one, leader, halves, majority-ring, one-way),"
                                 + " kill (one, leader, minority, all), pause (one, leader),"
-                                + " power (one, leader, minority, all),"
+                                + " power (one, leader, minority, all, silent),"
                                 + " network (slow, lossy, duplicate, reorder, slow-link, flapping, throttled, reset),"
                                 + " disk (slow, full, flip, fail),"
                                 + " clock (fast, slow, jump, freeze, leader-fast, leader-slow, leader-jump, leader-freeze),"
                                 + " membership (remove-one, remove-leader, transfer, several),"
-                                + " election-storm (all), gc-pause (one, leader), rolling-laggard (leader, caught-up), replacement (one), stop (one, leader, all, rolling), or none");
+                                + " election-storm (all), gc-pause (one, leader), rolling-laggard (leader, caught-up), replacement (one), stop (one, leader, all, rolling), tcp (split, small-buffers, break, forget), or none");
     }
 
     @ParameterizedTest

@@ -25,7 +25,8 @@ public final class Endpoint {
     public final InetSocketAddress local;
     public final InetSocketAddress remote;
     public final Waiters waiters = new Waiters();
-    private final Link.Lane out;
+    final Link.Lane out;
+    private final TcpFaults faults;
 
     /// All connections of the network that live.
     private final Set<Endpoint> live;
@@ -64,7 +65,16 @@ public final class Endpoint {
     private int receiveBuffer = RECEIVE_BUFFER;
 
     /// After how long a silence it gives up; 0: never.
-    private long silenceNanos;
+    long silenceNanos;
+
+    long keepIdleNanos;
+    long keepIntervalNanos;
+
+    /// When it last sent or received data.
+    long lastActiveNanos;
+
+    /// Whether the other side no longer knows the connection, and answers each segment with a reset.
+    boolean isHalfOpen;
 
     private boolean closed;
     private @Nullable ErrorCode broken;
@@ -76,6 +86,7 @@ public final class Endpoint {
             Link out,
             Set<Endpoint> live,
             Traffic traffic,
+            TcpFaults faults,
             Consumer<Endpoint> arrival) {
         this.node = node;
         this.local = local;
@@ -84,16 +95,32 @@ public final class Endpoint {
         this.live = live;
         this.traffic = traffic;
         this.arrival = arrival;
+        this.faults = faults;
+        lastActiveNanos = faults.nanos();
     }
 
-    private Endpoint peer() {
+    Endpoint peer() {
         return Objects.requireNonNull(peer);
     }
 
     private void send(Runnable arrives) {
         if (!muted) {
-            out.carry(peer().node, arrives);
+            out.carry(peer().node, () -> arrive(arrives));
         }
+    }
+
+    private void arrive(Runnable arrives) {
+        if (!isHalfOpen) {
+            arrives.run();
+        } else if (out.isCut()) {
+            send(arrives); // The power failed while it was under way, so it is retransmitted.
+        } else {
+            peer().out.carry(node, () -> breakWith(ErrorCode.ECONNRESET));
+        }
+    }
+
+    void sendKeepAlive() {
+        send(() -> {});
     }
 
     // Connecting
@@ -219,6 +246,9 @@ public final class Endpoint {
 
     /// Tells the peer that there is room again. While the link back is cut the peer does not hear of it.
     private void confirm(int count) {
+        if (isHalfOpen) {
+            return;
+        }
         if (!out.isCut()) {
             peer().confirmed(count);
         } else {
@@ -248,6 +278,7 @@ public final class Endpoint {
             sentFirstFin = false;
             send(() -> peer().breakWith(ErrorCode.ECONNRESET));
         } else {
+            lastActiveNanos = faults.nanos();
             arrived.add(bytes);
             unread += bytes.remaining();
             waiters.wake();
@@ -276,7 +307,11 @@ public final class Endpoint {
 
     /// How many bytes can be written without waiting.
     public int room() {
-        return Math.max(0, sendBuffer + peersBuffer() - underway);
+        return Math.max(0, Math.min(sendBuffer + peersBuffer(), windowLimit()) - underway);
+    }
+
+    private int windowLimit() {
+        return peer == null ? Integer.MAX_VALUE : faults.windowLimit(this);
     }
 
     private int peersBuffer() {
@@ -285,7 +320,7 @@ public final class Endpoint {
 
     /// Whether a third of the send buffer is free: only then does Linux's `poll` ask for more.
     public boolean hasPlentyOfRoom() {
-        return room() >= sendBuffer / 3;
+        return room() >= Math.min(sendBuffer, windowLimit()) / 3;
     }
 
     /// The bytes that the peer's kernel has not taken yet (`SIOCOUTQ`).
@@ -321,11 +356,31 @@ public final class Endpoint {
                 conversation.wrote(isClient, bytes);
             }
             underway += size;
-            Endpoint to = peer();
-            Message message = note(bytes);
-            send(() -> to.deliver(ByteBuffer.wrap(bytes), message));
+            lastActiveNanos = faults.nanos();
+            faults.transmit(this, bytes, note(bytes), /* isShort= */ from.hasRemaining());
         }
         return Math.max(0, size);
+    }
+
+    /// @param message the one that this segment completes
+    void sendSegment(ByteBuffer bytes, @Nullable Message message) {
+        send(() -> peer().deliver(bytes, message));
+    }
+
+    /// Ends the connection behind what was sent. Only a server may get a FIN, as from a client that has died: a client could take it for the
+    /// end of a complete response.
+    void breakOff(boolean prefersFin) {
+        Endpoint receiver = peer();
+        send(() -> {
+            breakWith(ErrorCode.ECONNRESET);
+            if (prefersFin && isClient) {
+                receiver.deliverFin();
+            } else {
+                receiver.breakWith(ErrorCode.ECONNRESET);
+            }
+        });
+        mute();
+        receiver.isHalfOpen = true;
     }
 
     /// The message to which these bytes belong; null if it is not recorded.
@@ -365,6 +420,12 @@ public final class Endpoint {
     public void setTimeouts(long unansweredNanos, long silenceNanos) {
         out.patienceNanos = unansweredNanos;
         this.silenceNanos = silenceNanos;
+    }
+
+    /// As `TCP_KEEPIDLE` and `TCP_KEEPINTVL`. They apply if it has a [limit for silence][#setTimeouts].
+    public void setKeepAlive(long idleNanos, long intervalNanos) {
+        keepIdleNanos = idleNanos;
+        keepIntervalNanos = intervalNanos;
     }
 
     /// A link has been cut, perhaps the one by which the peer answers probes.

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// answer comes. Connections that wait for a quarter of an hour break, as they do on Linux (`tcp_retries2`).
 final class Link {
     private static final long PATIENCE = 924_000_000_000L;
+    private static final long MAX_GAPS_NANOS = 10_000_000;
 
     private record Held(Lane lane, Node to, Runnable arrival) {}
 
@@ -18,6 +19,8 @@ final class Link {
     private final ArrayDeque<Held> held = new ArrayDeque<>();
     long usualNanos;
     private boolean cut;
+    private boolean isPartitioned;
+    private boolean isUnpowered;
     private int cuts;
     private long extraNanos;
 
@@ -28,6 +31,22 @@ final class Link {
     }
 
     void cut(boolean on) {
+        isPartitioned = on;
+        update();
+    }
+
+    /// Sets whether a machine at one of its ends has no power, which also cuts it.
+    void setUnpowered(boolean on) {
+        isUnpowered = on;
+        update();
+    }
+
+    boolean isUnpowered() {
+        return isUnpowered;
+    }
+
+    private void update() {
+        boolean on = isPartitioned || isUnpowered;
         if (on && !cut) {
             cuts++;
         }
@@ -80,6 +99,9 @@ final class Link {
         private long heldSince;
         private long lastArrival;
 
+        /// Whatever would arrive earlier arrives at this time, in one piece.
+        private long notBefore = -1;
+
         /// What waits although the link is open; null: nothing has to.
         private @Nullable List<Held> withheld;
 
@@ -121,6 +143,18 @@ final class Link {
             return cut || withheld != null;
         }
 
+        /// Leaves a gap before what is sent next. Gaps do not add up without limit on a busy connection.
+        void leaveGap(long nanos) {
+            long now = scheduler.nanos();
+            if (lastArrival - now < extraNanos + 2 * usualNanos + MAX_GAPS_NANOS) {
+                notBefore = Math.max(lastArrival, now) + nanos;
+            }
+        }
+
+        SplittableRandom random() {
+            return random;
+        }
+
         void carry(Node to, Runnable arrival) {
             if (withheld != null) {
                 withheld.add(new Held(this, to, arrival));
@@ -147,7 +181,11 @@ final class Link {
 
         private void deliver(Node to, Runnable arrival) {
             long now = scheduler.nanos();
-            lastArrival = Math.max(lastArrival + 1, now + latency());
+            long due = now + latency();
+            lastArrival =
+                    Math.max(lastArrival, due) <= notBefore
+                            ? notBefore
+                            : Math.max(lastArrival + 1, due);
             scheduler.reaches(to, lastArrival - now, arrival);
         }
 

@@ -31,12 +31,14 @@ public final class Network {
     private final Resets resets;
     private boolean cutsReset;
     public final Traffic traffic;
+    public final TcpFaults faults;
     public final Attachments attachments = new Attachments();
 
     Network(Scheduler scheduler, long seed) {
         this.scheduler = scheduler;
         this.machines = new Machines(scheduler, seed);
         this.resets = new Resets(scheduler, ~seed);
+        this.faults = new TcpFaults(scheduler, machines, connections);
         this.traffic = new Traffic(scheduler);
     }
 
@@ -87,7 +89,7 @@ public final class Network {
     public void cutOne(Node from, Node to, boolean on) {
         Link link = link(from.host, to.host);
         boolean begins = on && !link.isCut();
-        if (!on && cutsReset) {
+        if (!on && cutsReset && !link.isUnpowered()) {
             link.waitingLanes().forEach(Link.Lane::reset);
         }
         link.cut(on);
@@ -227,7 +229,8 @@ public final class Network {
         int port = from == null || from.getPort() == 0 ? machines.nextPort() : from.getPort();
         InetSocketAddress local = new InetSocketAddress(address, port);
         Link out = link(here, there == null ? here : there);
-        Endpoint end = new Endpoint(node, local, remote, out, connections, traffic, each -> {});
+        Endpoint end =
+                new Endpoint(node, local, remote, out, connections, traffic, faults, each -> {});
         if (there == null) {
             scheduler.after(node, 3_000_000_000L, () -> end.answer(ErrorCode.EHOSTUNREACH));
         } else {
@@ -272,6 +275,7 @@ public final class Network {
                         back,
                         connections,
                         traffic,
+                        faults,
                         resets::arrived);
         Endpoint.connect(end, other);
         listener.add(other);

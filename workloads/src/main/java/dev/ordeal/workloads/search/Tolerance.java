@@ -12,9 +12,11 @@ import dev.ordeal.nemesis.fault.OutsideFault;
 import dev.ordeal.nemesis.fault.Partition;
 import dev.ordeal.nemesis.fault.Pause;
 import dev.ordeal.nemesis.fault.Power;
+import dev.ordeal.nemesis.fault.SilentPower;
 import dev.ordeal.nemesis.fault.Stop;
 import dev.ordeal.nemesis.fault.Swizzle;
 import dev.ordeal.nemesis.fault.Target;
+import dev.ordeal.nemesis.fault.Tcp;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
@@ -45,7 +47,8 @@ public final class Tolerance {
                     OutsideFault.KIND,
                     "fail",
                     "chore",
-                    "stop");
+                    "stop",
+                    "tcp");
 
     private Tolerance() {}
 
@@ -74,12 +77,13 @@ public final class Tolerance {
     }
 
     private static boolean isForApplications(Fault fault) {
-        return fault instanceof Stop;
+        return fault instanceof Stop || fault instanceof Tcp || fault instanceof SilentPower;
     }
 
     private static boolean isAskedFor(TestedSystem system, Fault fault) {
         Map<String, Boolean> tolerates = Explorable.of(system).tolerates();
-        return names(fault).stream().anyMatch(name -> tolerates.getOrDefault(name, false));
+        return tolerates.getOrDefault(names(fault).getFirst(), false)
+                || (!(fault instanceof SilentPower) && tolerates.getOrDefault(fault.kind(), false));
     }
 
     /// Reads `--faults`, which can also name those that only a search has.
@@ -155,6 +159,12 @@ public final class Tolerance {
         Fault pause = new Pause(Target.ONE);
         return switch (fault) {
             case Power power -> List.of(new Kill(power.target()));
+            case SilentPower silent -> List.of(new Power(Target.ONE));
+            case Tcp(var effect) ->
+                    switch (effect) {
+                        case SPLIT, SMALL_BUFFERS -> List.of();
+                        case BREAK, FORGET -> List.of(new Network(Impairment.RESET));
+                    };
             case Stop stop -> List.of(new Kill(stop.target()));
             case Swizzle swizzle -> List.of(partition, pause);
             case Network network when network.impairment() == Impairment.FLAPPING ->

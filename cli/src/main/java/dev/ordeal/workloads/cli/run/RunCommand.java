@@ -150,7 +150,8 @@ public final class RunCommand extends OrdealCommand {
                 "disk: flip, full, fail, slow (on real nodes, all but the first need root)",
                 "power: one, leader, minority, all (a power failure, which loses writes without fsync; on real nodes, it needs root)",
                 "clock: fast, slow, jump, freeze, or only for the leader: leader-fast, … (processes need libfaketime)",
-                "The cluster sim has all of these but throttled, reset and disk:fail."
+                "tcp: split, small-buffers, break, forget; and power:silent (they need --cluster virtual or one-jvm)",
+                "The cluster sim has all of these but throttled, reset, disk:fail, tcp and power:silent."
             })
     private String faults = "none";
 

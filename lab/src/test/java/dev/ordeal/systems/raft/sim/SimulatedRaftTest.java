@@ -98,6 +98,7 @@ final class SimulatedRaftTest {
         return Faults.all().stream()
                 .filter(fault -> !fault.needs().contains(Control.THROTTLE))
                 .filter(fault -> !fault.needs().contains(Control.RESET))
+                .filter(fault -> !fault.needs().contains(Control.TCP))
                 .filter(fault -> !fault.needs().contains(Control.FAIL_SYNC))
                 .toList();
     }

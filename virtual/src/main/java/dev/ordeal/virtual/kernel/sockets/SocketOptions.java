@@ -83,6 +83,10 @@ final class SocketOptions {
         return time.getLong() * SECOND + time.getLong() * 1_000;
     }
 
+    long secondsAsNanos(SocketOption option) {
+        return number(option) * SECOND;
+    }
+
     /// How long sent bytes may stay without an answer; 0: as long as usual.
     long unansweredNanos() {
         return number(SocketOption.TCP_USER_TIMEOUT) * MILLISECOND;
@@ -93,8 +97,8 @@ final class SocketOptions {
         if (!isOn(SocketOption.SO_KEEPALIVE)) {
             return 0;
         }
-        long idle = number(SocketOption.TCP_KEEPIDLE) * SECOND;
-        long interval = number(SocketOption.TCP_KEEPINTVL) * SECOND;
+        long idle = secondsAsNanos(SocketOption.TCP_KEEPIDLE);
+        long interval = secondsAsNanos(SocketOption.TCP_KEEPINTVL);
         return unansweredNanos() > 0
                 ? Math.max(idle + interval, unansweredNanos())
                 : idle + interval * number(SocketOption.TCP_KEEPCNT);

@@ -94,6 +94,9 @@ final class TcpSocket extends Socket implements Batchable {
     void apply(SocketOption option) {
         if (connection != null) {
             connection.setTimeouts(options.unansweredNanos(), options.silenceNanos());
+            connection.setKeepAlive(
+                    options.secondsAsNanos(SocketOption.TCP_KEEPIDLE),
+                    options.secondsAsNanos(SocketOption.TCP_KEEPINTVL));
             connection.setBuffers(
                     options.numberOr(
                             SocketOption.SO_SNDBUF, Endpoint.WINDOW - Endpoint.RECEIVE_BUFFER),
