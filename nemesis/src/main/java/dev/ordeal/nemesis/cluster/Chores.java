@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 /// The chores that nodes are asked for. Called on the scheduler's thread.
 final class Chores {
     private static final Duration LONGEST = Duration.ofSeconds(5);
+    private static final int MAX_OUTPUT = 400;
 
     private final Explorable system;
     private final NodeHost host;
@@ -29,12 +30,25 @@ final class Chores {
                 asked,
                 workers.ask(() -> {
                     try {
-                        system.doChore(asked.chore(), host.outside(asked.node()), LONGEST);
-                        return new ProbeResult(true, "done");
+                        String output =
+                                system.doChoreWithOutput(
+                                        asked.chore(), host.outside(asked.node()), LONGEST);
+                        return new ProbeResult(
+                                true, output.isBlank() ? "done" : "done: " + oneLine(output));
                     } catch (IOException e) {
-                        return new ProbeResult(false, ClientConnection.said(e));
+                        return new ProbeResult(false, oneLine(ClientConnection.said(e)));
                     }
                 }));
+    }
+
+    /// Long output keeps its beginning and its end.
+    private static String oneLine(String output) {
+        String line = output.strip().replaceAll("\\s+", " ");
+        return line.codePointCount(0, line.length()) <= MAX_OUTPUT
+                ? line
+                : line.substring(0, line.offsetByCodePoints(0, MAX_OUTPUT / 2))
+                        + " … "
+                        + line.substring(line.offsetByCodePoints(line.length(), -MAX_OUTPUT / 2));
     }
 
     /// A chore is effective if it succeeds, and leaves nothing to lift.

@@ -39,6 +39,18 @@ public interface Explorable {
         throw new IOException("there is no chore " + chore);
     }
 
+    /// The same as [#doChore], for a system that can say what the chore has printed.
+    default String doChoreWithOutput(String chore, Placement node, Duration timeout)
+            throws IOException {
+        doChore(chore, node, timeout);
+        return "";
+    }
+
+    /// Whether the nodes of a service can do a chore.
+    default boolean hasChore(String service, String chore) {
+        return true;
+    }
+
     /// Whether a chore takes away what the clients of a workload need, so that a search leaves it out there.
     default boolean spoils(String chore, String workload) {
         return false;

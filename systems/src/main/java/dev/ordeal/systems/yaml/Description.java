@@ -145,6 +145,11 @@ final class Description {
                         .map(section -> DescribedImage.read(section, here))
                         .orElse(null);
         inherit = inherit();
+        for (ServiceReader.Chore chore : chores) {
+            if (!chore.service().isEmpty() && !mayBeService(chore.service())) {
+                all.problem("chores", "chores: there is no service \"" + chore.service() + "\"");
+            }
+        }
         promises = Promises.read(all, this::mayBeService);
         all.nothingElse();
     }

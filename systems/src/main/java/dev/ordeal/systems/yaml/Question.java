@@ -30,9 +30,32 @@ record Question(boolean isUrl, List<Template> words, UserCommands commands) {
         if (isUrl) {
             return request(words.getFirst().fill(node), timeout);
         }
-        Placement seen = commands.seen(node);
-        List<String> command = words.stream().map(word -> word.fill(seen)).toList();
+        List<String> command = command(node);
         return answer(command, commands.onNode(node.id(), command, timeout));
+    }
+
+    /// Asks for work to be done, and returns the response or all that the program has printed.
+    ///
+    /// @throws IOException if the answer is no, with the reason
+    String run(Placement node, Duration timeout) throws IOException {
+        if (isUrl) {
+            return ask(node, timeout)
+                    .orElseThrow(() ->
+                            new IOException(node.id() + " answered with a status other than 2xx"));
+        }
+        List<String> command = command(node);
+        Shell.Exit exit = commands.onNode(node.id(), command, timeout);
+        String printed = (exit.output() + "\n" + exit.errors()).strip();
+        if (answer(command, exit).isEmpty()) {
+            throw new IOException(
+                    "exit code " + exit.code() + (printed.isEmpty() ? "" : ": " + printed));
+        }
+        return printed;
+    }
+
+    private List<String> command(Placement node) {
+        Placement seen = commands.seen(node);
+        return words.stream().map(word -> word.fill(seen)).toList();
     }
 
     private static Optional<String> request(String url, Duration timeout) throws IOException {

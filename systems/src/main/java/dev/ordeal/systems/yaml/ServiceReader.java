@@ -122,21 +122,17 @@ final class ServiceReader {
     record Chore(String name, String service, Question request) {}
 
     List<Chore> chores() {
-        return List.copyOf(
-                service.map(
-                                "chores",
-                                (map, chore) -> {
-                                    if (!chore.matches("[A-Za-z0-9_-]+")) {
-                                        map.problem(
-                                                chore,
-                                                "a chore is named with one word, not \""
-                                                        + chore
-                                                        + "\"");
-                                    }
-                                    return new Chore(
-                                            chore, name, question(map, chore).orElseThrow());
-                                })
-                        .values());
+        return List.copyOf(service.map("chores", this::chore).values());
+    }
+
+    /// Beside `compose`, the key may be `NAME:SERVICE`.
+    private Chore chore(Section chores, String key) {
+        String[] parts = key.split(":", name.isEmpty() && service.has("compose") ? 2 : 1);
+        if (!parts[0].matches("[A-Za-z0-9_-]+")) {
+            chores.problem(key, "a chore is named with one word, not \"" + key + "\"");
+        }
+        return new Chore(
+                parts[0], parts.length == 2 ? parts[1] : name, question(chores, key).orElseThrow());
     }
 
     /// Each is named by its number.

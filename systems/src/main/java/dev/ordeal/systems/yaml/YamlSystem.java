@@ -234,16 +234,33 @@ class YamlSystem extends DescribedSystem
 
     @Override
     public void doChore(String name, Placement node, Duration timeout) throws IOException {
-        List<String> owners = List.of("", service(node.id()).name());
-        ServiceReader.Chore chore =
-                description.chores.stream()
-                        .filter(known ->
-                                known.name().equals(name) && owners.contains(known.service()))
-                        .findFirst()
-                        .orElseThrow(() -> new IOException(node.id() + " has no chore " + name));
-        if (chore.request().ask(node, timeout).isEmpty()) {
-            throw new IOException(node.id() + " refused the chore " + name);
-        }
+        String unused = doChoreWithOutput(name, node, timeout);
+    }
+
+    @Override
+    public String doChoreWithOutput(String name, Placement node, Duration timeout)
+            throws IOException {
+        return chore(service(node.id()).name(), name)
+                .orElseThrow(() -> new IOException(node.id() + " has no chore " + name))
+                .request()
+                .run(node, timeout);
+    }
+
+    @Override
+    public boolean hasChore(String service, String chore) {
+        return chore(service, chore).isPresent();
+    }
+
+    /// With a compose file, a chore that names no service belongs to those of `compose.nodes`, or to all if there are none.
+    private Optional<ServiceReader.Chore> chore(String service, String name) {
+        List<String> called =
+                description.composed == null ? List.of() : description.composed.called();
+        boolean isDefault = called.isEmpty() || called.contains(service);
+        return description.chores.stream()
+                .filter(chore -> chore.name().equals(name))
+                .filter(chore ->
+                        chore.service().isEmpty() ? isDefault : chore.service().equals(service))
+                .findFirst();
     }
 
     @Override

@@ -94,7 +94,13 @@ public final class Tolerance {
         for (String item : text.split(",", -1)) {
             TestedSystem system = system(spec);
             List<Fault> meant =
-                    ofSearch(spec).filter(fault -> names(fault).contains(item.strip())).toList();
+                    ofSearch(spec)
+                            .filter(fault -> names(fault).contains(item.strip()))
+                            .flatMap(fault ->
+                                    fault instanceof Chore
+                                            ? borne(system, fault)
+                                            : Stream.of(fault))
+                            .toList();
             meant = meant.isEmpty() ? Faults.parse(item, system) : meant;
             List<Fault> possible = LiveClusters.possible(spec.cluster(), system, meant);
             faults.addAll(possible.isEmpty() ? meant : possible);
@@ -140,6 +146,9 @@ public final class Tolerance {
     }
 
     private static boolean bears(TestedSystem system, Fault fault, String service) {
+        if (fault instanceof Chore(var chore) && !Explorable.of(system).hasChore(service, chore)) {
+            return false;
+        }
         Map<String, Boolean> said = Explorable.of(system).tolerates();
         for (String name :
                 List.of(fault.kind() + ":" + service, names(fault).getFirst(), fault.kind())) {

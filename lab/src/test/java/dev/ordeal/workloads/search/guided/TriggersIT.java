@@ -247,6 +247,9 @@ final class TriggersIT {
                                 .nemesis(NemesisEvent.FaultProbed.class)
                                 .map(NemesisEvent.FaultProbed::effective))
                 .containsExactly(true, false);
+        assertThat(run.history().nemesis(NemesisEvent.FaultProbed.class))
+                .extracting(NemesisEvent.FaultProbed::evidence)
+                .containsExactly("done: hello", "exit code 1");
     }
 
     @Test

@@ -1,6 +1,6 @@
 package dev.ordeal.workloads.search.strategy;
 
-import dev.ordeal.nemesis.fault.Chore;
+import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.search.Rng;
@@ -30,7 +30,7 @@ public final class Bursts {
         for (Strike strike : strikes) {
             if (strike.trigger() != null
                     || strike.fault().isBackground()
-                    || strike.fault() instanceof Chore) {
+                    || strike.fault().needs().contains(Control.CHORE)) {
                 continue;
             }
             long at = strike.atNanos();

@@ -1,6 +1,6 @@
 package dev.ordeal.workloads.search.strategy;
 
-import dev.ordeal.nemesis.fault.Chore;
+import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.search.Rng;
@@ -50,7 +50,7 @@ public interface FaultStrategy {
     private static List<Strike> chores(Window window) {
         Rng rng = window.rng();
         List<Strike> strikes = new ArrayList<>();
-        for (Fault chore : window.faults(Chore.class::isInstance)) {
+        for (Fault chore : window.faults(fault -> fault.needs().contains(Control.CHORE))) {
             for (long repeats = rng.percent(Weights.EACH_CHORE_PERCENT) ? rng.logBetween(2, 20) : 0;
                     repeats > 0;
                     repeats--) {
