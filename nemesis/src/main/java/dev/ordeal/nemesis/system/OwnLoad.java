@@ -64,6 +64,9 @@ public record OwnLoad(
 
         record OneOf(List<Object> choices) implements Drawn {}
 
+        /// A text whose length is counted in code points.
+        record Text(int shortest, int longest, boolean isAscii) implements Drawn {}
+
         /// A key of the run; if there are several, not that of the operation.
         record OtherKey() implements Drawn {}
     }

@@ -33,6 +33,9 @@ final class Operations {
     /// Carried out once, before all others, and not recorded.
     static final String SETUP = TestedSystem.SETUP;
 
+    private static final int MAX_TEXT = 100_000;
+    private static final Pattern TEXT =
+            Pattern.compile("(ascii|unicode) +(\\d{1,9}) *\\.\\. *(\\d{1,9})");
     private static final Pattern RANGE = Pattern.compile("(-?\\d{1,18}) ?\\.\\. ?(-?\\d{1,18})");
 
     private enum At {
@@ -303,6 +306,7 @@ final class Operations {
     private static OwnLoad.Drawn drawn(Section values, String name) {
         JsonNode typed = values.json(name).orElseThrow();
         Matcher range = RANGE.matcher(typed.asText());
+        Matcher text = TEXT.matcher(typed.asText());
         if (!name.matches("(?!key$|value$)[A-Za-z]\\w*")) {
             values.problem(
                     name,
@@ -320,10 +324,20 @@ final class Operations {
                 && Long.parseLong(range.group(1)) <= Long.parseLong(range.group(2))) {
             return new OwnLoad.Drawn.Between(
                     Long.parseLong(range.group(1)), Long.parseLong(range.group(2)));
+        } else if (text.matches()) {
+            int shortest = Integer.parseInt(text.group(2));
+            int longest = Integer.parseInt(text.group(3));
+            if (shortest > longest || longest > MAX_TEXT) {
+                values.problem(
+                        name,
+                        "the length of %s is a range within 0..%s, not %s"
+                                .formatted(name, MAX_TEXT, typed));
+            }
+            return new OwnLoad.Drawn.Text(shortest, longest, text.group(1).equals("ascii"));
         } else if (!typed.asText().equals("key")) {
             values.problem(
                     name,
-                    "%s is a range such as 1..5, a list to choose from, or key; not %s"
+                    "%s is a range such as 1..5, a list to choose from, a text such as ascii 1..200 or unicode 1..200, or key; not %s"
                             .formatted(name, typed));
         }
         return new OwnLoad.Drawn.OtherKey();

@@ -132,6 +132,7 @@ public record DescribedWorkload(String name, @Nullable OwnLoad load, int keyCoun
             case OwnLoad.Drawn.Between(long least, long most) -> random.nextLong(least, most + 1);
             case OwnLoad.Drawn.OneOf(List<Object> choices) ->
                     choices.get(random.nextInt(choices.size()));
+            case OwnLoad.Drawn.Text text -> RandomText.draw(text, random);
             case OwnLoad.Drawn.OtherKey() -> {
                 String other = key(1 + random.nextInt(Math.max(1, keyCount - 1)));
                 yield other.equals(key) ? key(keyCount) : other;

@@ -50,4 +50,19 @@ final class DescribedWorkloadTest {
         assertThat(Stream.of("k1", "k2").map(tests::finalReads).flatMap(List::stream))
                 .containsExactly(new Operation("look", null, null));
     }
+
+    @Test
+    void textsHaveEveryLengthOfTheirRangeAndAllSizesOfCharacters() {
+        RandomGenerator random = new SplittableRandom(1);
+        List<String> texts =
+                Stream.generate(() -> RandomText.draw(new OwnLoad.Drawn.Text(0, 3, false), random))
+                        .limit(200)
+                        .toList();
+        assertThat(texts)
+                .extracting(text -> text.codePoints().count())
+                .containsOnly(0L, 1L, 2L, 3L);
+        assertThat(String.join("", texts)).contains("a", "é", "€", "😀");
+        assertThat(RandomText.draw(new OwnLoad.Drawn.Text(9_000, 9_000, true), random))
+                .matches("[a-z]{9000}");
+    }
 }
