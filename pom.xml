@@ -18,19 +18,12 @@
     </license>
   </licenses>
 
-  <url>https://ordeal.dev</url>
   <inceptionYear>2026</inceptionYear>
   <developers>
     <developer>
       <name>The Ordeal authors</name>
-      <url>https://ordeal.dev</url>
     </developer>
   </developers>
-  <scm>
-    <connection>scm:git:https://ordeal.dev/ordeal.git</connection>
-    <url>https://ordeal.dev/ordeal.git</url>
-    <tag>HEAD</tag>
-  </scm>
 
   <modules>
     <module>checker</module>

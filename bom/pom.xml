@@ -11,7 +11,6 @@
   <name>Ordeal: bill of materials</name>
   <description>The versions of Ordeal's libraries that belong together.</description>
 
-  <url>https://ordeal.dev</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -21,14 +20,8 @@
   <developers>
     <developer>
       <name>The Ordeal authors</name>
-      <url>https://ordeal.dev</url>
     </developer>
   </developers>
-  <scm>
-    <connection>scm:git:https://ordeal.dev/ordeal.git</connection>
-    <url>https://ordeal.dev/ordeal.git</url>
-    <tag>HEAD</tag>
-  </scm>
 
   <dependencyManagement>
     <dependencies>
