@@ -21,6 +21,8 @@ final class LinksTest {
             Path.of(System.getProperty("ordeal.home")).toAbsolutePath().normalize();
     private static final Pattern CODE = Pattern.compile("(?ms)^ *```.*?^ *```$|`[^`\n]*`");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
+    private static final Pattern TABLE = Pattern.compile("(?m)(?:^\\|.*\\n)++");
+    private static final Pattern CELL_BORDER = Pattern.compile("(?<!\\\\)\\|");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern NAMED_PAGE = Pattern.compile("(?<![\\w/.-])docs/[\\w/-]+\\.md");
 
@@ -35,6 +37,22 @@ final class LinksTest {
             }
         }
         assertThat(dead).isEmpty();
+    }
+
+    /// Markdown silently drops the cells that the heading of a table does not have.
+    @Test
+    void eachRowOfATableHasTheCellsOfItsHeading() throws IOException {
+        for (Path page : pages()) {
+            for (MatchResult table : TABLE.matcher(Files.readString(page)).results().toList()) {
+                assertThat(
+                                table.group()
+                                        .lines()
+                                        .map(row -> CELL_BORDER.matcher(row).results().count())
+                                        .distinct())
+                        .as("%s:%n%s", page, table.group())
+                        .hasSize(1);
+            }
+        }
     }
 
     @Test

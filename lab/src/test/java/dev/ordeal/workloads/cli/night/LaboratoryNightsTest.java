@@ -95,11 +95,17 @@ final class LaboratoryNightsTest {
     void theSuitesOfTheRepositoryAndOfTheDocumentAreValid() throws IOException {
         Path home = Path.of(System.getProperty("ordeal.home", ".."));
         assertThat(Suite.read(home.resolve("suites/nightly.yaml")).campaigns()).isNotEmpty();
-        String page = Files.readString(home.resolve("docs/nightly.md"));
+        assertThat(firstSuiteOf(home.resolve("docs/nightly.md")).campaigns()).hasSize(2);
+        assertThat(firstSuiteOf(home.resolve("docs/reference/nights.md")).campaigns())
+                .hasSize(Campaign.Kind.values().length);
+    }
+
+    private Suite firstSuiteOf(Path file) throws IOException {
+        String page = Files.readString(file);
         int begin = page.indexOf("```yaml\n") + "```yaml\n".length();
         Path example = folder.resolve("example.yaml");
         Files.writeString(example, page.substring(begin, page.indexOf("```", begin)));
-        assertThat(Suite.read(example).campaigns()).hasSize(Campaign.Kind.values().length);
+        return Suite.read(example);
     }
 
     @ParameterizedTest
