@@ -17,6 +17,7 @@ import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.WallClocks;
 import dev.ordeal.virtual.agent.Simulation;
+import dev.ordeal.virtual.world.DiskLog;
 import dev.ordeal.virtual.world.MachineClock;
 import dev.ordeal.virtual.world.Network;
 import dev.ordeal.virtual.world.Node;
@@ -311,7 +312,18 @@ abstract class VirtualHost extends PublishedHost<Program> {
         started.values().forEach(Program::kill);
         if (!started.isEmpty()) {
             writeMessages();
+            started.keySet().forEach(this::writeDiskLog);
         }
+    }
+
+    private void writeDiskLog(NodeId node) {
+        DiskLog log = machine(node).disk.log;
+        Path file = directory(node).resolve("disk.jsonl").toAbsolutePath();
+        Path unused =
+                Machine.outside(() -> {
+                    log.write(file);
+                    return file;
+                });
     }
 
     private void writeMessages() {

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// ([Names]) that were not synced, and not old enough for the kernel to write them by itself. Processes that follow each other on the machine share it. Whoever lets them in tells it what they are
 /// about to do, by absolute paths without `.` and `..`. Names of the same file share what is known of it.
 public final class Disk {
+    public final DiskLog log;
+
     private final LongSupplier nanos;
     private final SplittableRandom random;
     private SharedFiles shared = new SharedFiles(List.of());
@@ -59,6 +61,7 @@ public final class Disk {
     /// @param nanos the time since the start of the run
     Disk(LongSupplier nanos, long seed) {
         this.nanos = nanos;
+        this.log = new DiskLog(nanos);
         this.random = new SplittableRandom(seed);
         this.strictness = new Strictness(seed);
         this.names = new Names(strictness);
@@ -394,11 +397,13 @@ public final class Disk {
 
     /// Bytes of a file are about to change; `to` is exclusive.
     public void beforeWrite(DiskFile file, long from, long to) {
+        log.add("write", file);
         work(() -> file.beforeWrite(from, to));
     }
 
     /// A file is about to be cut, or to grow by zeros.
     public void beforeTruncate(DiskFile file, long length) {
+        log.add("truncate", file);
         work(() -> {
             shared.beforeUse(this, file.path);
             DiskFile.Cut cut = file.beforeTruncate(length);
@@ -410,6 +415,7 @@ public final class Disk {
 
     /// Bytes are about to change by a write that is a sync of its own bytes, as with `O_DSYNC`.
     public void beforeSyncedWrite(DiskFile file, long from, long to) {
+        log.add("synced write", file);
         work(() -> {
             file.beforeSyncedWrite(from, to);
             noteIfDurable(file);
@@ -421,6 +427,7 @@ public final class Disk {
 
     /// Everything is synced.
     public void sync() {
+        log.add("sync", (Path) null);
         work(() -> {
             for (DiskFile file : files.values()) {
                 if (file.disks.contains(this) || shared.contains(file.path)) {
@@ -433,6 +440,7 @@ public final class Disk {
     }
 
     public void fsync(DiskFile file) {
+        log.add("fsync", file);
         noteIfDurable(file);
         if (isInMemory(file.path)) {
             return;
@@ -450,6 +458,7 @@ public final class Disk {
 
     /// A file or a folder is synced that was opened to be read. Only for a lenient disk.
     public void fsync(Path path) {
+        log.add("fsync", path);
         work(() -> {
             DiskFile file = files.get(path);
             if (file != null) {
@@ -498,6 +507,7 @@ public final class Disk {
 
     /// A program syncs a part of a file that is its memory.
     public void msync(DiskFile file, long from, long to) {
+        log.add("msync", file);
         noteIfDurable(file);
         if (isInMemory(file.path)) {
             return;
@@ -539,6 +549,7 @@ public final class Disk {
         work(() -> {
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !isOffDisk(path)) {
                 shared.beforeUse(this, path);
+                log.add("unlink", path);
                 names.unlink(nanos.getAsLong(), path, takeName(path));
             }
         });
@@ -589,6 +600,7 @@ public final class Disk {
                     moved.sync(); // As ext4 does with auto_da_alloc.
                 }
             }
+            log.add("rename to", to);
             names.rename(nanos.getAsLong(), from, to, moved, takeName(to));
             files.putAll(move(from, to));
         });

@@ -115,6 +115,7 @@ public final class DiskAccess {
         }
         boolean syncs = syncs(file, flags);
         if (!syncs && !file.isDirect() && !file.disk().isWatched() && !program.disk.isSick()) {
+            program.disk.log.add("write", file.disk());
             view.touch(file.inode(), program.time(CLOCK_REALTIME));
             return BY_KERNEL;
         }
