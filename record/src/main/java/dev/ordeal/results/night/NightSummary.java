@@ -57,6 +57,10 @@ public final class NightSummary {
         for (Seen seen : night.signatures().stream().limit(MAX_SIGNATURES).toList()) {
             Optional<Sightings> known = signatures.find(seen.id());
             String title = cell(seen.title() + known.map(it -> symptoms(it)).orElse(""));
+            title +=
+                    known.map(it -> it.smallest().report())
+                            .map(" ([report](<../../%s>))"::formatted)
+                            .orElse("");
             String state = seen.state().name().toLowerCase(Locale.ROOT);
             String first = known.map(it -> sight(it.count().first())).orElse("");
             String issue = cell(seen.issue());

@@ -1,5 +1,6 @@
 package dev.ordeal.results.night;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -55,8 +56,13 @@ public record Sightings(
     /// @param plan its plan, in the results folder; null if the run was not shrunk
     /// @param repeats how the plan repeats, such as `2 of 2`; empty if there is no plan
     /// @param story what happens in the run, one event per line
+    /// @param report of its record, in the results folder; null if it has none
     public record Smallest(
-            @Nullable String plan, String repeats, List<String> story, String command) {
+            @Nullable String plan,
+            String repeats,
+            List<String> story,
+            String command,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String report) {
         public Smallest {
             story = List.copyOf(story);
         }
@@ -76,7 +82,7 @@ public record Sightings(
                 campaign,
                 sentence,
                 new Count(sight, sight, 1, 1, 0, false),
-                new Smallest(null, "", List.of(), command),
+                new Smallest(null, "", List.of(), command, null),
                 seeds,
                 violations);
     }

@@ -44,12 +44,7 @@ public final class HtmlPage {
         Map<String, String> filled = new HashMap<>(parts);
         filled.put("STYLE", own(CHARTS + "dist/uPlot.min.css") + own("page.css"));
         filled.put("HASHES", all.stream().map(HtmlPage::hash).collect(joining(" ")));
-        // Values may change the direction of the text after them, as in Printable.
-        Matcher directions = DIRECTIONS.matcher(json.replace("<", "\\u003c"));
-        filled.put(
-                "DATA",
-                directions.replaceAll(it ->
-                        String.format(Locale.ROOT, "\\\\\\\\u%04x", (int) it.group().charAt(0))));
+        filled.put("DATA", embedded(json));
         filled.put("LICENCE", own(CHARTS + "LICENSE").replace("--", "- -").strip());
         filled.put("SCRIPTS", "<script>" + String.join("</script>\n<script>", all) + "</script>");
         // In one pass, so that inserted text is never searched for placeholders.
@@ -59,6 +54,19 @@ public final class HtmlPage {
                                 Objects.requireNonNull(
                                         filled.get(place.group(1)),
                                         () -> "nothing fills the place " + place.group())));
+    }
+
+    private static String embedded(String json) {
+        // Values may change the direction of the text after them, as in Printable.
+        return DIRECTIONS
+                .matcher(json.replace("<", "\\u003c"))
+                .replaceAll(it ->
+                        String.format(Locale.ROOT, "\\\\\\\\u%04x", (int) it.group().charAt(0)));
+    }
+
+    /// The size that this data has in a page.
+    public static int bytesOf(String json) {
+        return embedded(json).getBytes(StandardCharsets.UTF_8).length;
     }
 
     /// The text as HTML, also within an attribute.

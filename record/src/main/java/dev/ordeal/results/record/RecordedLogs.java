@@ -5,9 +5,10 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -17,6 +18,7 @@ import java.util.regex.Pattern;
 /// @param originNanos the beginning of the run, on the clock of `node.log.times`
 public record RecordedLogs(RunDirectory directory, long originNanos) {
     private static final int MOST_CHARACTERS = 400;
+    private static final String POWER_FAILURE = "the power failed and undid ";
 
     /// Of what was written at one time, only so much of the end is read.
     private static final int MOST_BYTES = 32 << 10;
@@ -27,13 +29,28 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
     ///
     /// @param offset where the part of the log begins that has it
     /// @param number in that part
-    public record Line(long atNanos, String node, long offset, int number, String text) {}
+    public record Line(long atNanos, String node, long offset, int number, String text) {
+        /// What a power failure undid, if this is the line that Ordeal adds to the log for it.
+        public Optional<String> undone() {
+            return text.startsWith(POWER_FAILURE) && !text.equals(POWER_FAILURE + "nothing")
+                    ? Optional.of(text.substring(POWER_FAILURE.length()))
+                    : Optional.empty();
+        }
+    }
+
+    /// Lines of all nodes, merged by time.
+    ///
+    /// @param isComplete whether the logs have no others
+    public record Excerpt(List<Line> lines, boolean isComplete) {
+        public static final Excerpt NONE = new Excerpt(List.of(), true);
+    }
 
     /// What a node wrote at one time.
     private record Part(long atNanos, long from, long to) {}
 
-    /// Of each node, so many lines up to each of these moments and so many after it, merged by time.
-    public List<Line> around(Collection<Long> moments, int before, int after) {
+    /// Of each node, about so many lines: those that are nearest to one of these moments.
+    public Excerpt nearest(NavigableSet<Long> moments, int maxLines) {
+        boolean isComplete = true;
         Set<Line> lines =
                 new TreeSet<>(
                         Comparator.comparingLong(Line::atNanos)
@@ -44,24 +61,30 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
             try (RandomAccessFile log =
                     new RandomAccessFile(directory.node(node).resolve("node.log").toFile(), "r")) {
                 List<Part> parts = parts(node);
-                for (long moment : moments) {
-                    int split =
-                            (int) parts.stream().takeWhile(part -> part.atNanos <= moment).count();
-                    read(node, log, parts.subList(Math.max(0, split - before), split))
-                            .reversed()
-                            .stream()
-                            .limit(before)
-                            .forEach(lines::add);
-                    read(node, log, parts.subList(split, Math.min(parts.size(), split + after)))
-                            .stream()
-                            .limit(after)
-                            .forEach(lines::add);
+                parts.sort(Comparator.comparingLong(part -> distance(moments, part.atNanos)));
+                int limit = lines.size() + maxLines;
+                for (Part part : parts) {
+                    if (lines.size() >= limit) {
+                        isComplete = false;
+                        break;
+                    }
+                    isComplete &= part.to - part.from <= MOST_BYTES;
+                    lines.addAll(read(node, log, List.of(part)));
                 }
             } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
                 // The other nodes still explain something.
             }
         }
-        return List.copyOf(lines);
+        return new Excerpt(List.copyOf(lines), isComplete);
+    }
+
+    /// How far a time is from the nearest of these moments.
+    public static long distance(NavigableSet<Long> moments, long nanos) {
+        Long before = moments.floor(nanos);
+        Long after = moments.ceiling(nanos);
+        return Math.min(
+                before == null ? Long.MAX_VALUE : nanos - before,
+                after == null ? Long.MAX_VALUE : after - nanos);
     }
 
     private List<Part> parts(String node) throws IOException {

@@ -179,6 +179,7 @@ public record RunDirectory(Path path) {
     public void deleteNodeData() {
         delete(messages());
         nodeNames().forEach(name -> delete(node(name).resolve("data")));
+        nodeNames().forEach(name -> delete(node(name).resolve(RecordedDisks.FILE)));
     }
 
     public void delete() {

@@ -98,6 +98,11 @@ public final class Descriptions {
         return text.toString();
     }
 
+    /// `#7 (write k1 = v7)`
+    static String named(Operation operation) {
+        return "#" + operation.index() + " (" + what(operation) + ")";
+    }
+
     private static String argument(Operation operation) {
         Object argument = operation.argument();
         return switch (operation.f()) {
@@ -119,8 +124,10 @@ public final class Descriptions {
                 : outcome + ": " + cut(Printable.line(firstLine(error)), MAX_VALUE);
     }
 
-    /// The error of a test command goes on with its output.
+    /// The error of a test command goes on with its output, and that of a web server with its error page.
     static String firstLine(String error) {
-        return error.startsWith("exit code ") ? error.lines().findFirst().orElseThrow() : error;
+        return error.startsWith("exit code ")
+                ? error.lines().findFirst().orElseThrow()
+                : CommonError.withoutMarkup(error);
     }
 }

@@ -38,6 +38,13 @@ final class Findings {
         return judgement.findings().stream().filter(Finding::isAboutAPromise);
     }
 
+    /// Whether this is the doubt that the run tested enough, which a violation has settled.
+    static boolean isMoot(Finding finding, Judgement judgement) {
+        return !finding.isAboutAPromise()
+                && finding.verdict() instanceof Verdict.Undecided
+                && !judgement.violated().isEmpty();
+    }
+
     /// What of the plan was hardly tried, each in a sentence; empty for a run that tried most of it.
     static List<String> weaknesses(Judgement judgement) {
         List<String> weak = new ArrayList<>();

@@ -69,6 +69,14 @@ final class FirstViolation {
         return Stream.concat(operations.stream(), wrote).distinct().toList();
     }
 
+    /// The operations of the evidence, the latest first; of long evidence only a dozen.
+    List<Operation> lastOperations() {
+        return operations.stream()
+                .sorted(Comparator.comparingInt(Operation::index).reversed())
+                .limit(12)
+                .toList();
+    }
+
     /// When the first operation of the evidence began; without operations, when the violation was visible.
     long sinceNanos() {
         return operations.stream().mapToLong(Operation::invokedNanos).min().orElse(atNanos);

@@ -43,7 +43,6 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
             @Nullable Long arrivedNanos,
             int from,
             int to,
-            int bytes,
             String text,
             String trouble) {}
 
@@ -55,12 +54,7 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
     static Optional<MessageDiagram> of(
             RunFacts facts, ReportedRun run, FirstViolation violation, int most) {
         RecordedMessages recorded = run.messages();
-        Set<String> nodes =
-                recorded.all().stream()
-                        .flatMap(message -> Stream.of(message.from(), message.to()))
-                        .distinct()
-                        .filter(NODE.asMatchPredicate().or(recorded.nodes()::contains))
-                        .collect(Collectors.toSet());
+        Set<String> nodes = nodes(recorded);
         List<RecordedMessage> shown =
                 new MessageChoice(recorded.all(), nodes, facts.timeoutNanos(), most)
                         .around(violation);
@@ -74,6 +68,14 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
         String caption = caption(recorded, shown.size(), from, to);
         return Optional.of(
                 new MessageDiagram(caption, columns, arrows, marks(run, violation, from, to)));
+    }
+
+    static Set<String> nodes(RecordedMessages recorded) {
+        return recorded.all().stream()
+                .flatMap(message -> Stream.of(message.from(), message.to()))
+                .distinct()
+                .filter(NODE.asMatchPredicate().or(recorded.nodes()::contains))
+                .collect(Collectors.toSet());
     }
 
     private static List<String> columns(List<RecordedMessage> shown, Set<String> nodes) {
@@ -103,22 +105,24 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
     }
 
     private static Arrow arrow(RecordedMessage message, List<String> columns) {
-        boolean connects = message.bytes() == 0 && message.trouble() != null;
+
         return new Arrow(
                 message.sentNanos(),
                 message.arrivedNanos(),
                 Math.max(0, columns.indexOf(message.from())),
                 Math.max(0, columns.indexOf(message.to())),
-                message.bytes(),
-                connects ? "tries to connect" : text(message),
+                text(message),
                 trouble(message));
     }
 
-    private static String text(RecordedMessage message) {
+    static String text(RecordedMessage message) {
+        if (message.bytes() == 0 && message.trouble() != null) {
+            return "tries to connect";
+        }
         return Printable.line(HTTP_VERSION.matcher(message.text()).replaceFirst(""));
     }
 
-    private static String trouble(RecordedMessage message) {
+    static String trouble(RecordedMessage message) {
         Long arrived = message.arrivedNanos();
         return switch (String.valueOf(message.trouble())) {
             case "held" ->
@@ -133,7 +137,7 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
     }
 
     /// The operations of the evidence, and the faults and failures between two times.
-    static List<Mark> marks(ReportedRun run, FirstViolation violation, long from, long to) {
+    private static List<Mark> marks(ReportedRun run, FirstViolation violation, long from, long to) {
         List<Mark> marks = new ArrayList<>();
         for (Timeline.Strike strike : run.timeline.strikes()) {
             if (strike.skipped() == null) {

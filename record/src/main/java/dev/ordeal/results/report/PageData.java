@@ -10,6 +10,7 @@ import dev.ordeal.checker.commit.UnknownOutcome;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunFacts;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -28,6 +29,9 @@ final class PageData {
 
     /// Up to this number, every operation is in the page.
     private static final int MAX_OPERATIONS = 25_000;
+
+    /// Leaves room for the scripts and the text in a page of 5 MB.
+    private static final int MAX_BYTES = 4_500_000;
 
     private static final int MAX_UNKNOWN = 4_000;
     private static final int MAX_AROUND_EVIDENCE = 12_000;
@@ -51,7 +55,11 @@ final class PageData {
     private final Lanes lanes;
     private final Map<String, Integer> strings = new LinkedHashMap<>();
 
-    private PageData(ReportedRun run) {
+    /// The limits on the number of operations are divided by this, if their texts are long.
+    private final int divisor;
+
+    private PageData(ReportedRun run, int divisor) {
+        this.divisor = divisor;
         this.run = run;
         this.history = run.history();
         this.lanes = Lanes.of(history, run.facts().map(RunFacts::clients).orElse(0));
@@ -60,7 +68,12 @@ final class PageData {
 
     static String json(ReportedRun run, Map<String, Object> sections) {
         try {
-            return JSON.writeValueAsString(new PageData(run).all(sections));
+            for (int divisor = 1; ; divisor *= 4) {
+                String json = JSON.writeValueAsString(new PageData(run, divisor).all(sections));
+                if (HtmlPage.bytesOf(json) <= MAX_BYTES || divisor > MAX_UNKNOWN) {
+                    return json;
+                }
+            }
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("what a section shows cannot be written as JSON", e);
         }
@@ -115,6 +128,7 @@ final class PageData {
         shown.put("check", finding.check());
         shown.put("state", finding.verdict().label());
         shown.put("sentence", finding.verdict().sentence());
+        shown.put("moot", Findings.isMoot(finding, run.judgement()));
         shown.put(
                 "evidence",
                 first(pieces, MAX_EVIDENCE).stream().map(piece -> shown(finding, piece)).toList());
@@ -196,7 +210,7 @@ final class PageData {
 
     private BitSet chosen(Judgement judgement) {
         BitSet chosen = new BitSet(history.size());
-        if (history.size() <= MAX_OPERATIONS) {
+        if (history.size() <= MAX_OPERATIONS / divisor) {
             chosen.set(0, history.size());
             return chosen;
         }
@@ -206,11 +220,11 @@ final class PageData {
                 core.addAll(Findings.shown(finding, piece, MAX_EVIDENCE_OPERATIONS));
             }
         }
-        int each = Math.max(5, MAX_AROUND_EVIDENCE / Math.max(1, core.size()) / 2);
+        int each = Math.max(5, MAX_AROUND_EVIDENCE / divisor / Math.max(1, core.size()) / 2);
         core.forEach(
                 i -> chosen.set(Math.max(0, i - each), Math.min(history.size(), i + each + 1)));
         int unknown = 0;
-        for (int i = 0; i < history.size() && unknown < MAX_UNKNOWN; i++) {
+        for (int i = 0; i < history.size() && unknown < MAX_UNKNOWN / divisor; i++) {
             if (history.outcome(i) == Outcome.UNKNOWN) {
                 chosen.set(i);
                 unknown++;

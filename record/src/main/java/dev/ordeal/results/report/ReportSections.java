@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.KeyResult;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.StoredJson;
 import java.util.ArrayList;
@@ -20,33 +21,31 @@ import java.util.stream.IntStream;
 /// The list of the report page's sections, and the data of ours. Their scripts are the resources `sections/NAME.js`.
 final class ReportSections {
     private static final int MAX_SPANS = 4_000;
-    private static final int MAX_EVENTS = 4_000;
+
     private static final int MAX_KEYS = 300;
-    private static final int MAX_MESSAGES = 60;
+
     private static final int MAX_DETAILS = 20_000;
 
     /// In the order of the page. Charts over time are together, at the place of the first one.
     private static final List<ReportSection> OURS =
             List.of(
+                    new Ours("cause", "What it took", false, ReportedRun::cause),
                     new Ours("evidence", "The evidence", false, ReportSections::evidence),
-                    new Ours("story", "How it came to that", false, ReportSections::story),
+                    new Ours("faults", "Faults and leaders", true, ReportSections::faults),
+                    load("operations", "Operations of each client"),
+                    new Ours(
+                            "trace",
+                            "What happened",
+                            true,
+                            run -> load(run).map(any -> TimelineRows.of(run))),
+                    load("throughput", "Throughput: operations by outcome"),
+                    load("latency", "Latency of operations answered ok"),
                     new Ours(
                             "inevitable",
                             "When it became inevitable",
                             false,
                             ReportSections::inevitability),
-                    new Ours(
-                            "messages",
-                            "Messages around the evidence",
-                            false,
-                            run -> run.diagram(MAX_MESSAGES)),
-                    new Ours("logs", "Logs around the evidence", false, ReportedRun::logs),
                     new Ours("checks", "What was checked", false, ReportSections::checks),
-                    new Ours("faults", "Faults and leaders", true, ReportSections::faults),
-                    load("operations", "Operations of each client"),
-                    load("throughput", "Throughput: operations by outcome"),
-                    load("latency", "Latency of operations answered ok"),
-                    new Ours("strikes", "Faults, one by one", false, ReportSections::strikes),
                     new Ours(
                             "facts",
                             "The run",
@@ -54,7 +53,6 @@ final class ReportSections {
                             run ->
                                     run.facts()
                                             .map(facts -> spec(facts, run.commandForProcesses()))),
-                    new Ours("events", "What the nodes recorded", false, ReportSections::events),
                     new Ours("text", "As text", false, run -> Optional.of(run.text())));
 
     private ReportSections() {}
@@ -95,16 +93,22 @@ final class ReportSections {
         return shown.isEmpty() ? Optional.empty() : Optional.of(shown);
     }
 
+    private record Branches(
+            String sentence, List<Inevitability.Moment> moments, List<Inevitability.Line> events) {}
+
     private static Optional<?> inevitability(ReportedRun run) {
-        return run.inevitability()
-                .map(found ->
-                        Map.of(
-                                "sentence",
-                                found.sentence(),
-                                "moments",
-                                found.moments(),
-                                "events",
-                                found.events()));
+        return run.violation()
+                .map(violation ->
+                        run.inevitability()
+                                .map(found ->
+                                        new Branches(
+                                                found.sentence(), found.moments(), found.events()))
+                                .orElseGet(() ->
+                                        new Branches(
+                                                "This was not measured: "
+                                                        + run.triage().whyNotBranched(),
+                                                List.of(),
+                                                List.of())));
     }
 
     private static int rank(Finding finding) {
@@ -113,10 +117,6 @@ final class ReportSections {
             case Verdict.Undecided undecided -> Findings.evidence(finding).isEmpty() ? 2 : 1;
             case Verdict.Valid valid -> 2;
         };
-    }
-
-    private static Optional<?> story(ReportedRun run) {
-        return Optional.of(String.join("\n", run.story())).filter(story -> !story.isEmpty());
     }
 
     private static Optional<?> checks(ReportedRun run) {
@@ -171,22 +171,6 @@ final class ReportSections {
         shown.put("leaders", it.leaders());
         shown.put("failures", it.failures());
         return load(run).map(any -> shown);
-    }
-
-    private static Optional<?> strikes(ReportedRun run) {
-        return run.timeline.strikes().isEmpty() ? Optional.empty() : Optional.of("");
-    }
-
-    private static Optional<?> events(ReportedRun run) {
-        List<NodeTimelines.Event> events =
-                run.lives.stream()
-                        .flatMap(node -> node.events().stream())
-                        .sorted(Comparator.comparingLong(NodeTimelines.Event::atNanos))
-                        .toList();
-        List<NodeTimelines.Event> shown = PageData.first(events, MAX_EVENTS);
-        int leftOut = events.size() - shown.size();
-        return Optional.of(new TreeMap<>(Map.of("events", shown, "leftOut", leftOut)))
-                .filter(it -> !shown.isEmpty());
     }
 
     /// The specification of the run, and the command that repeats it.

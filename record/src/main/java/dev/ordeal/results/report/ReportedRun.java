@@ -1,29 +1,38 @@
 package dev.ordeal.results.report;
 
 import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.results.record.Inevitability;
+import dev.ordeal.results.record.RecordedDisks;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RecordedMessages;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.record.TriageNotes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A judged run, from which all of its reports are made.
 public final class ReportedRun {
+    private static final int LOG_LINES_PER_NODE = 3_000;
+
     private final @Nullable RunFacts facts;
     private final History history;
     private final List<NodeStreams> nodes;
@@ -35,10 +44,17 @@ public final class ReportedRun {
     final Timeline timeline;
     final Figures figures;
 
+    /// The times near which a long record is worth reading.
+    final NavigableSet<Long> moments;
+
     /// Empty if nothing is known about the run, such as its nodes' clocks.
     final List<NodeTimelines> lives;
 
     private final RecordedMessages messages;
+
+    private final RecordedLogs.Excerpt logLines;
+    private final RecordedDisks disks;
+    private final @Nullable Cause cause;
 
     /// Null without a run's directory.
     private final @Nullable RecordedLogs logs;
@@ -90,14 +106,29 @@ public final class ReportedRun {
         this.facts = facts;
         this.history = history;
         this.nodes = List.copyOf(nodes);
-        this.judgement = judgement;
+
         this.timeline = Timeline.of(history);
         this.figures = Figures.of(history);
         this.originNanos = facts == null ? 0 : facts.originNanos();
         Stream<NodeStreams> known = facts == null ? Stream.empty() : nodes.stream();
         this.lives = known.map(node -> NodeTimelines.of(node, originNanos, timeline)).toList();
         boolean hasStory = facts != null && !judgement.violated().isEmpty();
+        this.moments = moments(judgement);
+        // The logs of simulated nodes are their messages.
+        this.logLines =
+                logs == null
+                                || facts == null
+                                || facts.cluster().equals("sim")
+                                || judgement.verdict() instanceof Verdict.Valid
+                        ? RecordedLogs.Excerpt.NONE
+                        : logs.nearest(moments, LOG_LINES_PER_NODE);
+        this.disks =
+                logs != null && hasStory
+                        ? RecordedDisks.read(logs.directory())
+                        : RecordedDisks.NONE;
+        this.judgement = logs == null ? judgement : new Headlines(this).improved(judgement);
         this.violation = hasStory ? new FirstViolation(this) : null;
+        this.cause = facts == null || violation == null ? null : Cause.of(facts, this, violation);
         this.text = TextReport.of(this);
         this.story = telling().map(Story::whole).orElse(List.of());
     }
@@ -116,11 +147,52 @@ public final class ReportedRun {
                 : MessageDiagram.of(facts, this, violation, messagesShown);
     }
 
-    /// Empty if the run is not violated, or has no logs.
-    Optional<MergedLogs> logs() {
-        return facts == null || violation == null || logs == null
-                ? Optional.empty()
-                : MergedLogs.of(facts, logs, this, violation);
+    private NavigableSet<Long> moments(Judgement judged) {
+        NavigableSet<Long> times = new TreeSet<>();
+        for (Finding finding : judged.violated()) {
+            Evidence piece = Findings.evidence(finding).getFirst();
+            times.add(visible(piece));
+            piece.operations().forEach(index -> times.add(history.invokedNanos(index)));
+        }
+        if (times.isEmpty()) {
+            times.addAll(List.of(timeline.load().fromNanos(), history.endNanos()));
+        }
+        timeline.strikes().stream()
+                .filter(strike -> strike.kind().equals("power"))
+                .forEach(strike -> times.add(strike.fromNanos()));
+        return times;
+    }
+
+    Optional<FirstViolation> violation() {
+        return Optional.ofNullable(violation);
+    }
+
+    Optional<Cause> cause() {
+        return Optional.ofNullable(cause);
+    }
+
+    RecordedLogs.Excerpt logLines() {
+        return logLines;
+    }
+
+    RecordedDisks disks() {
+        return disks;
+    }
+
+    TriageNotes triage() {
+        return logs == null ? TriageNotes.NONE : TriageNotes.read(logs.directory());
+    }
+
+    /// When an operation returned, or its client's timeout ended.
+    long endOf(Operation operation) {
+        return operation.returnedNanos() == Operation.NEVER
+                ? operation.invokedNanos() + (facts == null ? 0 : facts.timeoutNanos())
+                : operation.returnedNanos();
+    }
+
+    /// A violation in a few lines; for other runs the same as [#text].
+    public String brief() {
+        return cause == null ? text : BriefReport.of(this, cause);
     }
 
     /// A sentence for each value that a piece of evidence reads, and whose writer it lacks.

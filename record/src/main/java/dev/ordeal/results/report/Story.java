@@ -173,11 +173,11 @@ public final class Story {
     }
 
     private static Event change(Timeline.Leader seen) {
-        String term = seen.term() > 0 ? " term " + seen.term() : "";
+        // Without its term: for a system that names none, the history has Ordeal's own count.
         String words =
                 seen.leader() == null
                         ? "no node is seen to lead"
-                        : seen.leader() + " is seen to lead" + term;
+                        : seen.leader() + " is seen to lead";
         return new Event(seen.atNanos(), Weight.ELECTION, words);
     }
 

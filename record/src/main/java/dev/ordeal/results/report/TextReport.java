@@ -75,6 +75,10 @@ public final class TextReport {
         run.facts().ifPresent(facts -> facts.reservations().forEach(report::note));
         warnings(judgement).forEach(report::line);
         run.notes().forEach(report::note);
+        run.cause()
+                .ifPresent(cause ->
+                        report.part(
+                                "What it took", cause.lines().stream().map("  "::concat).toList()));
         report.evidence(judgement);
         run.telling().ifPresent(story -> report.part("What happened", story.course()));
         run.diagram(MAX_MESSAGES).ifPresent(report::messages);
@@ -107,8 +111,19 @@ public final class TextReport {
         return report.text.toString().stripTrailing();
     }
 
-    /// What a reader must know who sees only the verdict: that the run tested little.
+    /// A line for each operation, and then for each record of a node.
+    static List<String> rows(History history, List<Integer> operations, List<NodeFact> facts) {
+        TextReport report = new TextReport(history);
+        report.table("  ", operations.stream().map(history::operation).map(report::row).toList());
+        report.table("  ", facts.stream().map(TextReport::row).toList());
+        return report.print().lines().toList();
+    }
+
+    /// What a reader must know who sees only the verdict: that the run tested little. A violation needs no such warning.
     public static List<String> warnings(Judgement judgement) {
+        if (!judgement.violated().isEmpty()) {
+            return List.of();
+        }
         return Findings.weaknesses(judgement).stream().map(weak -> "Warning: " + weak).toList();
     }
 
@@ -274,6 +289,7 @@ public final class TextReport {
     private static List<Finding> undecided(Judgement judgement) {
         return judgement.findings().stream()
                 .filter(it -> it.verdict() instanceof Verdict.Undecided)
+                .filter(finding -> !Findings.isMoot(finding, judgement))
                 .toList();
     }
 
@@ -282,7 +298,12 @@ public final class TextReport {
         if (judgement.findings().isEmpty()) {
             line("  none");
         }
-        table("  ", judgement.findings().stream().map(TextReport::row).toList());
+        table(
+                "  ",
+                judgement.findings().stream()
+                        .filter(finding -> !Findings.isMoot(finding, judgement))
+                        .map(TextReport::row)
+                        .toList());
         List<Finding> undecided = undecided(judgement);
         // If the verdict is undecided for one reason, the first line has it.
         if (undecided.size() > (judgement.verdict() instanceof Verdict.Undecided ? 1 : 0)) {

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,8 @@ record Timeline(
     private static final int MAX_LINKS = 4;
 
     private static final int MAX_PROBES = 8;
+    private static final Pattern TRIGGER =
+            Pattern.compile("\\b(soon after|after|before) (disk call \\d+ since )?\".*");
 
     /// One planned fault, from the moment it was in force until it was lifted.
     ///
@@ -50,6 +54,27 @@ record Timeline(
             @Nullable String skipped) {
         boolean hits(String node, String kind) {
             return skipped == null && nodes.contains(node) && fault.startsWith(kind);
+        }
+
+        String kind() {
+            return fault.split("[ :]", 2)[0];
+        }
+
+        /// The event for which it waited, such as `after "fsync wal"`; empty if it came at a time.
+        String trigger() {
+            Matcher trigger = TRIGGER.matcher(fault);
+            return trigger.find() ? trigger.group() : "";
+        }
+
+        /// How it ended the processes of its nodes; empty if it did not.
+        String ending() {
+            String was = nodes.size() > 1 ? "were" : "was";
+            return switch (kind()) {
+                case "power" -> "lost power";
+                case "kill" -> was + " killed";
+                case "stop" -> was + " told to stop";
+                default -> "";
+            };
         }
 
         String begins() {

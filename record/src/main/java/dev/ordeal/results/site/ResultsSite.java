@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -47,6 +48,7 @@ public record ResultsSite(Path results) {
     private static final String OURS = "<!doctype html>\n<!-- Ordeal: all runs";
 
     private static final int NIGHTS = 60;
+    private static final int SEARCHES = 200;
 
     public static boolean exists(Path results) {
         return Files.exists(new ResultsSite(results).list());
@@ -63,6 +65,11 @@ public record ResultsSite(Path results) {
                     .ifPresent(it -> names.computeIfAbsent(it, key -> new HashSet<>()).add(name));
         }
         names.forEach((results, changed) -> new ResultsSite(results).refresh(changed));
+    }
+
+    /// The path of a run's report in its results directory.
+    public static String reportOf(RunDirectory run) {
+        return "runs/" + run.path().getFileName() + "/" + run.report().getFileName();
     }
 
     public Path page() {
@@ -107,10 +114,10 @@ public record ResultsSite(Path results) {
             // There is no latest run.
         }
         for (Sightings signature : Signatures.read(results).all()) {
-            String plan = signature.smallest().plan();
-            if (plan != null && plan.startsWith("runs/")) {
-                needed.add(plan.split("/", 3)[1]);
-            }
+            Stream.of(signature.smallest().plan(), signature.smallest().report())
+                    .filter(Objects::nonNull)
+                    .filter(file -> file.startsWith("runs/"))
+                    .forEach(file -> needed.add(file.split("/", 3)[1]));
         }
         OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault());
         return retention.deleted(all, needed, now, it -> Folders.size(directory(it.name()).path()));
@@ -177,10 +184,27 @@ public record ResultsSite(Path results) {
         }
     }
 
+    private record ListedSearch(SearchPage.Head head, List<SearchPage.Bug> bugs) {}
+
+    /// The latest first.
+    private List<ListedSearch> searches() throws IOException {
+        Path searches = results.resolve("searches");
+        List<Path> directories = Files.isDirectory(searches) ? Folders.list(searches) : List.of();
+        return directories.stream()
+                .map(directory ->
+                        Map.entry(directory, SearchPage.file(directory).toFile().lastModified()))
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .limit(SEARCHES)
+                .flatMap(entry -> SearchPage.read(entry.getKey()).stream())
+                .map(search -> new ListedSearch(search.head(), search.bugs()))
+                .toList();
+    }
+
     private String html(List<Run> runs) throws IOException {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("writtenAt", OffsetDateTime.now(ZoneId.systemDefault()).toString());
         data.put("runs", runs);
+        data.put("searches", searches());
         data.put("nights", List.of());
         data.put("signatures", List.of());
         data.put("notes", List.of());

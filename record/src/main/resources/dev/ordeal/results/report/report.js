@@ -131,14 +131,26 @@ const page = (() => {
     function share(n) { return t.operations && n ? (100 * n / t.operations).toFixed(n === t.operations ? 0 : 1) + " %" : null; }
     byId("tiles").append(...tiles.map(([name, value, more]) => el("div", {}, el("dt", {}, name), el("dd", {}, value, more && el("small", {}, " " + more)))));
     blocks.theme(() => drawAll());
-    for (const note of run.notes) byId("tiles").after(el("p", { class: "notice" }, note));
+    // The first screen belongs to the cause and the evidence.
+    if (byId("cause")) byId("evidence").after(byId("tiles"));
+    const notes = run.notes.map((note) => el("p", { class: byId("cause") ? "hint" : "notice" }, note));
+    (document.querySelector("#cause .body") || byId("tiles")).after(...notes);
   })();
 
   // ---------------------------------------------------------------- one view of time, shared by all panels
   const pictures = [];
   const view = { from: 0, to: end };
   const redraws = [];
+  const choice = { operation: null };
+  /** Shows the time of an operation; without one, the whole run. */
+  function choose(operation) {
+    if (!operation) return setView(0, end);
+    const pad = (operation.until - operation.invoked) * 0.05;
+    setView(operation.invoked - pad, operation.until + pad);
+    choice.operation = operation;
+  }
   function setView(from, to) {
+    choice.operation = null;
     const least = Math.min(end, Math.max(unit[1] === 1 ? 4 : 1000, end / 5e6));
     if (to - from < least) { const mid = (from + to) / 2; from = mid - least / 2; to = mid + least / 2; }
     view.from = Math.max(0, Math.min(from, end - least));
@@ -188,6 +200,7 @@ const page = (() => {
       start = null;
       if (mark) { mark.remove(); mark = null; }
       if (dragged) setView(a, b);
+      else stage.dispatchEvent(new MouseEvent("pick", event));
     });
     stage.addEventListener("dblclick", () => setView(0, end));
     return stage;
@@ -333,7 +346,7 @@ const page = (() => {
   const page = {
     run, el, svg, color, widthOf, fit, count, plural, clip, end, unit, at, span, ticks, OK, FAILED, UNKNOWN, OUTCOMES, operations, lanes, evidence,
     core, showTip, hideTip, withTip, describe, fresh, hatch, sample, sampleBar, outcomeBar, kindOf, badge, pairs, table, pictures,
-    view, redraws, setView, drawView, scale, strikeWords, strikeTip, violations, axis, timePanel, chart, section,
+    view, choice, choose, redraws, setView, drawView, scale, strikeWords, strikeTip, violations, axis, timePanel, chart, section,
     drawSections,
   };
   return page;

@@ -119,7 +119,7 @@
       badge(it.gone ? "gone" : nightly.get(it.signature.id) || "known"),
       el("div", {}, el("b", {}, [it.signature.system, it.signature.kind || it.signature.rule || it.signature.check].filter(Boolean).join(": ")), " ", el("span", { class: "muted mono" }, it.signature.id), el("div", {}, clip(withoutTitle(it), 200)),
         it.story.length || it.command ? el("details", { class: "story" }, el("summary", {}, "The smallest run"), el("pre", {}, [...it.story, "", it.command].join("\n").trim()), it.repeats && el("p", { class: "hint" }, "It repeats in " + it.repeats + " replays.")) : null,
-        it.plan && el("a", { href: path(it.plan) }, "its plan")),
+        it.report && el("a", { href: path(it.report) }, "its report"), " ", it.plan && el("a", { href: path(it.plan) }, "its plan")),
       it.campaign, count(it.runs), count(it.nights), sight(it.first), sight(it.last),
     ]);
     byId("signatures").querySelector(".body").append(table(null, ["", "Violation", "Campaign", "Runs", "Nights", "First seen", "Last seen"], rows, ["", "", "", "number", "number", "time", "time"]));
@@ -127,12 +127,27 @@
   /** A night with known violations has exit code 0, but is not valid. */
   const resultOf = (night) => (night.exitCode === 0 && sum(night, "violated") ? "known" : ["valid", "violated", "undecided"][night.exitCode] || "failed");
   const sum = (night, figure) => night.campaigns.reduce((all, campaign) => all + campaign[figure], 0);
+  const reportOf = (id) => site.signatures.find((it) => it.signature.id === id)?.report || site.searches.flatMap((search) => search.bugs).find((bug) => bug.id === id && bug.report)?.report;
+  const finding = (title, report) => el("div", {}, report ? el("a", { href: path(report) }, title) : title);
+  const triesOf = (head) => Object.values(head.tries).reduce((a, b) => a + b, 0);
+  const searchLink = (head, text) => el("a", { href: path("searches/" + head.name + "/index.html") }, text);
+  const searchesOf = (night) => site.searches.filter(({ head }) => Date.parse(head.writtenAt) >= Date.parse(night.startedAt) && Date.parse(head.writtenAt) <= Date.parse(night.endedAt));
+  function showSearches() {
+    byId("searches").hidden = !site.searches.length;
+    const rows = site.searches.map(({ head, bugs }) => [
+      head.writtenAt.slice(0, 16).replace("T", " "), badge(head.verdict), searchLink(head, head.name),
+      el("div", {}, clip(head.sentence, 200), bugs.map((bug) => finding(bug.title, bug.report || reportOf(bug.id)))), count(triesOf(head)),
+    ]);
+    byId("searches").querySelector(".body").append(table(null, ["Written", "Verdict", "Search", "Result", "Tries"], rows, ["time", "", "", "", "number"]));
+  }
   function showNights() {
     byId("nights").hidden = !site.nights.length;
     if (!site.nights.length) return;
     const rows = [...site.nights].reverse().map((night) => [
       night.night, badge(resultOf(night)),
-      el("div", {}, night.sentence, night.warnings.map((warning) => el("div", { class: "muted" }, "⚠ " + warning))),
+      el("div", {}, night.sentence, night.signatures.map((seen) => finding(seen.state.toLowerCase() + ": " + seen.title, reportOf(seen.id))),
+        searchesOf(night).map(({ head }) => el("div", {}, searchLink(head, "search " + head.name), ", " + plural(triesOf(head), "try", "tries"))),
+        night.warnings.map((warning) => el("div", { class: "muted" }, "⚠ " + warning))),
       count(sum(night, "runs")), count(sum(night, "violated")), count(sum(night, "undecided")), clip(night.revision, 12),
     ]);
     byId("nights").querySelector(".body").append(table(null, ["Night", "Result", "", "Runs", "Violated", "Undecided", "Revision"], rows, ["time", "", "", "number", "number", "number", "mono"]));
@@ -236,6 +251,7 @@
   for (const note of site.notes) byId("tiles").after(el("p", { class: "notice" }, note));
   showSignatures();
   showNights();
+  showSearches();
   function show(fromTheTop = true) {
     if (fromTheTop) shown = STEP;
     for (const [name, input] of inputs) if (document.activeElement !== input) input.value = chosen.get(name) || "";
@@ -245,7 +261,8 @@
     for (const part of parts) part(found);
   }
   const inADay = runs.filter((run) => run.at > latest - DAY);
-  const tiles = [["Runs", count(runs.length)], ...["valid", "violated", "undecided", "failed", "unfinished"].map((verdict) => ["Last day: " + verdict, count(inADay.filter((run) => run.verdict === verdict).length)])];
+  const searched = site.searches.length ? [["Tries in " + plural(site.searches.length, "search", "searches"), count(site.searches.reduce((all, { head }) => all + triesOf(head), 0))]] : [];
+  const tiles = [...searched, ["Recorded runs", count(runs.length)], ...["valid", "violated", "undecided", "failed", "unfinished"].map((verdict) => ["Last day: " + verdict, count(inADay.filter((run) => run.verdict === verdict).length)])];
   byId("tiles").append(...tiles.map(([name, value]) => el("div", {}, el("dt", {}, name), el("dd", {}, value))));
   addEventListener("hashchange", () => { readAddress(); show(); });
   readAddress();

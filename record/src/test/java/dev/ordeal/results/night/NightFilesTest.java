@@ -33,7 +33,11 @@ final class NightFilesTest {
                                 0,
                                 false),
                         new Sightings.Smallest(
-                                "plans/x.json", "2 of 2", List.of("3 nodes"), "./ordeal replay x"),
+                                "plans/x.json",
+                                "2 of 2",
+                                List.of("3 nodes"),
+                                "./ordeal replay x",
+                                "runs/x/report.html"),
                         List.of(17L),
                         List.of("linearizable: stale read", "commit: digests agree"));
         Signatures written = new Signatures("2026-03-02", List.of(sightings));

@@ -42,32 +42,43 @@ public record Browser(Path program) {
         return new Browser(found.orElseThrow());
     }
 
+    /// Starts the browser for a test that clicks and types.
+    public BrowserTab tab(Path profile) throws Exception {
+        return new BrowserTab(
+                command(profile, "--remote-debugging-port=0", "about:blank")
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start());
+    }
+
+    private ProcessBuilder command(Path profile, String... arguments) {
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                        program.toString(),
+                        "--headless",
+                        "--no-sandbox",
+                        "--disable-gpu",
+                        "--disable-quic",
+                        "--no-first-run",
+                        "--disable-background-networking",
+                        "--disable-component-update",
+                        "--disable-sync",
+                        "--disable-dev-shm-usage",
+                        "--user-data-dir=" + profile);
+        builder.command().addAll(List.of(arguments));
+        return builder;
+    }
+
     /// Opens a page from its file.
     ///
     /// @param fragment the end of the address, such as `#runs`; or empty
     public Opened open(Path page, String fragment) throws IOException, InterruptedException {
-        return open(page, fragment, 1320);
-    }
 
-    /// The same in a window of this many pixels.
-    public Opened open(Path page, String fragment, int width)
-            throws IOException, InterruptedException {
         Path dom = page.resolveSibling("dom.html");
         Path log = page.resolveSibling("browser.log");
         Process process =
-                new ProcessBuilder(
-                                program.toString(),
-                                "--headless",
-                                "--no-sandbox",
-                                "--disable-gpu",
-                                "--disable-quic",
-                                "--no-first-run",
-                                "--disable-background-networking",
-                                "--disable-component-update",
-                                "--disable-sync",
-                                "--disable-dev-shm-usage",
-                                "--user-data-dir=" + page.resolveSibling("profile"),
-                                "--window-size=" + width + ",2000",
+                command(
+                                page.resolveSibling("profile"),
+                                "--window-size=1320,2000",
                                 "--virtual-time-budget=5000",
                                 "--enable-logging=stderr",
                                 "--v=0",

@@ -66,9 +66,9 @@ final class ReportPageIT {
                 .contains("✕ evidence 1")
                 .contains("leader, term 2")
                 .contains("<canvas");
-        assertThat(section(dom, "strikes")).contains("n1 | n2 n3 n4 n5");
+        assertThat(section(dom, "timeline")).contains("n1 | n2 n3 n4 n5");
         assertThat(section(dom, "facts")).contains("--seed 42");
-        assertThat(section(dom, "events")).contains("became leader in term 2");
+        assertThat(section(dom, "timeline")).contains("id=\"show-node\"");
     }
 
     /// The timeline: the roles of each node, and the faults above them.

@@ -245,7 +245,7 @@ final class StoryTest {
         }
         lines.append(operation(0, "\"f\":\"read\",\"value\":5", "ok"));
         assertThat(story(lines.toString()))
-                .contains("    0.002 s  n2 is seen to lead term 2")
+                .contains("    0.002 s  n2 is seen to lead")
                 .noneMatch(line -> line.contains("n1 is seen"));
     }
 
@@ -265,8 +265,7 @@ final class StoryTest {
         String page =
                 HtmlReport.of(
                         facts("local-read"), TinyRun.history(folder), nodes(), TinyRun.judgement());
-        assertThat(page).contains("<h2>How it came to that</h2>");
-        assertThat(page).contains("{\"name\":\"story\",\"data\":\"3 nodes, 3 clients, ");
+        assertThat(page).contains("<h2>What it took</h2>");
         assertThat(page).contains("\n    0.500 s  strike 1, partition leader: n1 | n2 n3\n");
     }
 
@@ -277,6 +276,6 @@ final class StoryTest {
                         List.of(new Finding("election", new Verdict.Valid("one each"), Map.of())));
         assertThat(Story.of(facts(null), TinyRun.history(folder), nodes(), valid)).isEmpty();
         assertThat(HtmlReport.of(facts(null), TinyRun.history(folder), nodes(), valid))
-                .doesNotContain("How it came to that");
+                .doesNotContain("What it took");
     }
 }

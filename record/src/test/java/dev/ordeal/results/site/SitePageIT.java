@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.page.Browser;
+import dev.ordeal.results.page.BrowserTab;
 import dev.ordeal.results.report.RunSummary;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,6 +75,71 @@ final class SitePageIT {
         assertThat(open("#system=etcd&verdict=valid"))
                 .containsPattern(">\\d+ of 300 runs<")
                 .doesNotContain("<td class=\"\">redis</td>");
+    }
+
+    @Test
+    void aSearchHasAPageThatItsNightLinksTo() throws Exception {
+        Path search = results.resolve("searches/shop-1");
+        new SearchPage(
+                        new SearchPage.Head(
+                                "shop-1",
+                                "2026-03-01T02:00:00Z",
+                                true,
+                                "violated",
+                                "<img src=x>",
+                                Map.of("valid", 67, "violated", 1)),
+                        List.of(
+                                new SearchPage.Bug(
+                                        "0123456789",
+                                        "sold twice",
+                                        "<img src=x>",
+                                        67,
+                                        false,
+                                        "runs/r+1/report.html",
+                                        "")),
+                        List.of(),
+                        new SearchPage.Tested(
+                                68,
+                                Map.of("sales", new SearchPage.Count(68, 1)),
+                                Map.of("a refund", new SearchPage.Count(0, 0)),
+                                Map.of()),
+                        List.of(
+                                new SearchPage.Cell("api", "call COMMIT", "kill", 3, 0),
+                                new SearchPage.Cell("db", "", "power", 0, 0)),
+                        List.of("Longest fault: 40 s"),
+                        List.of(5, 9))
+                .write(search);
+        new Night(
+                        "2026-03-01",
+                        "suite",
+                        "",
+                        "2026-03-01T01:00:00Z",
+                        "2026-03-01T03:00:00Z",
+                        1,
+                        "1 new",
+                        List.of(),
+                        List.of(new Night.Seen("0123456789", "sold twice", Night.State.NEW, 1, "")),
+                        List.of())
+                .write(results);
+        ResultsSite site = new ResultsSite(results);
+        site.refresh(Set.of());
+
+        try (BrowserTab tab = browser.tab(results.resolve("profile"))) {
+            for (int width : List.of(1400, 390)) {
+                tab.open(SearchPage.file(search), width);
+                assertThat(tab.texts("#bugs a[href='../../runs/r%2B1/report.html']"))
+                        .containsExactly("sold twice");
+                assertThat(tab.texts("#checks td"))
+                        .containsExactly("sales", "68 tries", "1 try", "a refund", "never", "–");
+                assertThat(tab.texts("#grid td")).startsWith("api", "3", "–", "db", "–", "never");
+                assertThat(tab.texts("img")).isEmpty();
+
+                tab.open(site.page(), width);
+                assertThat(tab.texts("#nights a"))
+                        .containsExactly("new: sold twice", "search shop-1");
+                assertThat(tab.texts("#tiles dd")).startsWith("68");
+            }
+        }
     }
 
     @Test

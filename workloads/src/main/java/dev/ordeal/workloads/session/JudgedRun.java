@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// The judgement and the reports of a run or a history. It does not hold the history, which may be large.
 ///
 /// @param notes reservations of the system's maintainers, and remarks on how the history was read, such as a guessed unit of time
+/// @param brief a violation in a few lines; otherwise the same as `text`
 /// @param story the events that led to a violation, one per line; empty if there is none
 /// @param report the HTML page with the details; null if none was requested
 public record JudgedRun(
@@ -42,6 +43,7 @@ public record JudgedRun(
         int operations,
         List<String> notes,
         String text,
+        String brief,
         List<String> story,
         @Nullable Path report) {
     /// A run with fewer operations tests nothing, whatever its specification.
@@ -99,10 +101,11 @@ public record JudgedRun(
                     });
         }
         return new JudgedRun(
-                judgement,
+                reported.judgement(),
                 run.history().size(),
                 List.copyOf(notes),
                 text.toString(),
+                judgement.violated().isEmpty() ? text.toString() : reported.brief(),
                 reported.story(),
                 directory.report());
     }
@@ -158,13 +161,9 @@ public record JudgedRun(
         }
         List<String> notes = new ArrayList<>(history.notes());
         judgement.findings().forEach(finding -> notes.addAll(finding.details().overlooked()));
+        String text = TextReport.ofHistory(history, judgement);
         return new JudgedRun(
-                judgement,
-                history.size(),
-                List.copyOf(notes),
-                TextReport.ofHistory(history, judgement),
-                List.of(),
-                page);
+                judgement, history.size(), List.copyOf(notes), text, text, List.of(), page);
     }
 
     /// The same with one more note, which its stored reports do not have.
@@ -174,6 +173,7 @@ public record JudgedRun(
                 operations,
                 Stream.concat(notes.stream(), Stream.of(note)).toList(),
                 text + "Note: " + note + "\n",
+                brief + "Note: " + note + "\n",
                 story,
                 report);
     }

@@ -8,7 +8,11 @@ import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
+import dev.ordeal.results.record.RecordedLogs;
+import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -19,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Adds to evidence what the nodes had written to their logs when a violation became visible. Nodes that record nothing else show
-/// in this way what they believed, and simulated ones which messages came last. It changes no verdict.
+/// Adds to evidence the [lines of the nodes' logs that are about it][RelevantLogLines]. Simulated nodes log their messages, and show which
+/// came last. It changes no verdict.
 ///
 /// @param originNanos the beginning of the run, on the clock of the logs' times
 record NodeLogs(RunDirectory directory, long originNanos, History history) {
@@ -64,7 +68,7 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
 
     private List<NodeFact> facts(Evidence piece) {
         if (piece.nodeFacts().isEmpty()) {
-            return lastLines(piece);
+            return linesAbout(piece);
         }
         List<NodeFact> facts = new ArrayList<>();
         history.nemesis(NodeFailed.class)
@@ -87,13 +91,24 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
                 : Optional.empty();
     }
 
-    /// The last lines of the nodes that an observer's finding names, otherwise of each node up to the end of the operations.
-    private List<NodeFact> lastLines(Evidence piece) {
+    /// The last lines of the nodes that an observer's finding names, otherwise those about the operations.
+    private List<NodeFact> linesAbout(Evidence piece) {
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof NemesisEvent.RuleBroken broken
                     && piece.sentence().contains(broken.sentence())) {
                 return lastLines(broken.nodes(), 2 * LINES, broken.timeNanos());
             }
+        }
+        RunFacts facts = directory.facts();
+        if (!facts.cluster().equals(ClusterKind.SIM.toString())) {
+            return RelevantLogLines.of(
+                            new RecordedLogs(directory, originNanos),
+                            history,
+                            piece.operations(),
+                            facts.isInVirtualTime() ? 0 : LATE_NANOS)
+                    .stream()
+                    .map(line -> NodeFact.logLine(line.node(), line.text().replace("\t", "    ")))
+                    .toList();
         }
         OptionalLong visible = piece.operations().stream().mapToLong(history::lastNanos).max();
         return visible.isEmpty()

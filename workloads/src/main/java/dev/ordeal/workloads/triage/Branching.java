@@ -20,18 +20,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Finds when a violation became inevitable. From several moments the run goes on a few times, with other randomness and without new
-/// strikes. The interval in which the share of bad runs rises most is halved again and again.
+/// strikes. The interval in which the share of bad runs rises most is split again and again, at a strike or an operation.
 ///
 /// @param shrunk its plan has a timing
 record Branching(Shrunk shrunk, Cancellation deadline) {
     private static final int BRANCHES = 4;
     private static final int HALVINGS = 7;
     private static final int MOST_EVENTS = 60;
+    private static final long BEFORE_STRIKE_NANOS = 1_000_000;
 
     /// When the violation of a run was evident.
     static long evidenceNanos(Shrunk violated) {
@@ -66,8 +70,15 @@ record Branching(Shrunk shrunk, Cancellation deadline) {
             if (moments.get(jump).bad() <= moments.get(jump - 1).bad()) {
                 break;
             }
-            Inevitability.Moment middle =
-                    measure((moments.get(jump - 1).atNanos() + moments.get(jump).atNanos()) / 2);
+            OptionalLong split =
+                    split(
+                            shrunk.outcome().history(),
+                            moments.get(jump - 1).atNanos(),
+                            moments.get(jump).atNanos());
+            if (split.isEmpty()) {
+                break;
+            }
+            Inevitability.Moment middle = measure(split.getAsLong());
             if (deadline.isCancelled()) {
                 break;
             }
@@ -78,6 +89,30 @@ record Branching(Shrunk shrunk, Cancellation deadline) {
                 new Inevitability(
                         moments,
                         between(moments.get(jump - 1).atNanos(), moments.get(jump).atNanos())));
+    }
+
+    /// The median of the moments within an interval just before and at which a strike came, or else of those at which an operation began or
+    /// ended. Empty if there is none.
+    static OptionalLong split(History history, long fromNanos, long toNanos) {
+        LongStream strikes =
+                history.nemesis(NemesisEvent.FaultInjected.class)
+                        .flatMapToLong(strike ->
+                                LongStream.of(
+                                        strike.timeNanos() - BEFORE_STRIKE_NANOS,
+                                        strike.timeNanos()));
+        LongStream operations =
+                IntStream.range(0, history.size())
+                        .boxed()
+                        .flatMapToLong(
+                                i -> LongStream.of(history.invokedNanos(i), history.lastNanos(i)));
+        return Stream.of(strikes, operations)
+                .map(times ->
+                        times.filter(nanos -> nanos > fromNanos && nanos < toNanos)
+                                .sorted()
+                                .toArray())
+                .filter(times -> times.length > 0)
+                .mapToLong(times -> times[times.length / 2])
+                .findFirst();
     }
 
     /// The plan with only those strikes that had come at a time of its run.

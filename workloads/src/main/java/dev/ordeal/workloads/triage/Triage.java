@@ -4,6 +4,8 @@ import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.Inevitability;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
@@ -40,6 +43,9 @@ public final class Triage {
     ///
     /// @param smallest empty if no run showed the violation
     public record ByChance(ChanceShrinker.Result counts, Optional<Confirmed> smallest) {}
+
+    private static final TriageNotes NOT_SHRUNK =
+            new TriageNotes(false, "it needs a shrunk plan, for which --shrink gives the time");
 
     private final Path results;
     private final Cancellation interrupt;
@@ -104,10 +110,23 @@ public final class Triage {
                                     Descriptions.many(shrunk.runs(), "run"),
                                     Descriptions.many(shrunk.strikes(), "strike"),
                                     Descriptions.many(shrunk.operations(), "operation")));
-            confirmed = confirm(shrunk.scenario(), bug, "shrunk-", explain(shrunk).orElse(null));
+            Optional<Inevitability> moment = explain(shrunk);
+            TriageNotes notes =
+                    new TriageNotes(
+                            shrunk.end() == Shrunk.End.MINIMAL,
+                            moment.isPresent() ? "" : whyNotExplained(shrunk));
+            confirmed =
+                    confirm(
+                            shrunk.scenario(),
+                            bug,
+                            "shrunk-",
+                            run -> {
+                                notes.write(run);
+                                moment.ifPresent(found -> found.write(run));
+                            });
         }
         return confirmed
-                .or(() -> confirm(plan, bug, "", null))
+                .or(() -> confirm(plan, bug, "", NOT_SHRUNK::write))
                 .map(found -> recognize(found.violation()).orElse(found));
     }
 
@@ -186,17 +205,25 @@ public final class Triage {
                 : new Branching(shrunk, interrupt.orAfter(explainingTime)).find();
     }
 
+    private String whyNotExplained(Shrunk shrunk) {
+        if (explainingTime.isZero() || shrunk.scenario().timing() == null) {
+            return TriageNotes.NONE.whyNotBranched();
+        }
+        return interrupt.isCancelled()
+                ? "the search was interrupted"
+                : "its first runs took more than %s s, which is a third of --shrink"
+                        .formatted(explainingTime.toSeconds());
+    }
+
     /// Only records a shrunk plan; empty if that run does not show the bug.
     public Optional<Confirmed> confirm(Violation shrunk) {
-        return confirm(shrunk.plan(), shrunk.bug(), "shrunk-", null);
+        return confirm(shrunk.plan(), shrunk.bug(), "shrunk-", run -> {});
     }
 
     private Optional<Confirmed> confirm(
-            Scenario plan, BugId bug, String prefix, @Nullable Inevitability moment) {
+            Scenario plan, BugId bug, String prefix, Consumer<RunDirectory> addNotes) {
         Session session = Session.begin(plan, results, prefix + plan.spec().title()).ofSearch();
-        if (moment != null) {
-            moment.write(session.directory());
-        }
+        addNotes.accept(session.directory());
         try {
             JudgedRun judged = Executor.of(plan).record(session);
             // The judge has more time to explain a record than a try, and may then give the

@@ -11,6 +11,7 @@ import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.triage.SeenBugs;
@@ -24,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Triages the violated runs of a night, and keeps the smallest plan of each bug.
 final class NightTriage {
@@ -52,10 +54,15 @@ final class NightTriage {
 
     /// Reports the bugs of a run, up to the first that is new. The others will show again.
     ///
-    /// @param story of its record; empty if it has none
-    void report(Turn turn, Scenario plan, Judgement judgement, List<String> story, String command)
+    /// @param recorded null if the run has no record
+    void report(
+            Turn turn,
+            Scenario plan,
+            Judgement judgement,
+            @Nullable JudgedRun recorded,
+            String command)
             throws InterruptedException {
-        report(turn, plan, judgement, BugId.allIn(plan, judgement), story, command);
+        report(turn, plan, judgement, BugId.allIn(plan, judgement), recorded, command);
     }
 
     private void report(
@@ -63,7 +70,7 @@ final class NightTriage {
             Scenario plan,
             Judgement judgement,
             List<BugId> suspects,
-            List<String> story,
+            @Nullable JudgedRun recorded,
             String command)
             throws InterruptedException {
         List<Long> seeds = List.of(plan.spec().seed());
@@ -91,7 +98,7 @@ final class NightTriage {
             if (triaged.isPresent()) {
                 keepIfSmaller(signature, triaged.get());
             } else if (violations.planOf(signature).isEmpty()) {
-                violations.keep(signature, plan, repeats(violation), story);
+                violations.keep(signature, plan, repeats(violation), recorded);
             }
             if (known.isEmpty()) {
                 return;
@@ -114,11 +121,11 @@ final class NightTriage {
         Signature signature = remembered.signature();
         BugId bug = BugId.of(signature);
         if (!bug.isIn(judgement)) {
-            report(turn, plan, judgement, List.of(), command);
+            report(turn, plan, judgement, null, command);
             return;
         }
         violations.add(turn.campaign(), signature, remembered.sentence(), command, List.of());
-        report(turn, plan, judgement, bug.othersIn(plan, judgement), List.of(), command);
+        report(turn, plan, judgement, bug.othersIn(plan, judgement), null, command);
         new Triage(results, new Cancellation())
                 .shrinking(
                         RUNS_FOR_KNOWN,
@@ -142,8 +149,7 @@ final class NightTriage {
                         ? Optional.of(confirmed)
                         : new Triage(results, new Cancellation()).confirm(violation);
         recorded.ifPresent(run ->
-                violations.keep(
-                        signature, violation.plan(), repeats(violation), run.judged().story()));
+                violations.keep(signature, violation.plan(), repeats(violation), run.judged()));
     }
 
     private Triage triage(Turn turn, Scenario plan) {

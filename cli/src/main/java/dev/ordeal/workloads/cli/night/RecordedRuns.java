@@ -149,6 +149,6 @@ final class RecordedRuns {
             measured.events().forEach(turn::count);
             measured.effective().forEach(turn::countEffective);
         }
-        triage.report(turn, judged.plan, judgement, judged.run.story(), command(arguments(seed)));
+        triage.report(turn, judged.plan, judgement, judged.run, command(arguments(seed)));
     }
 }

@@ -89,8 +89,7 @@ record SimulatedRuns(Violations violations, NightTriage triage) {
             List<String> command = new ArrayList<>(List.of(turn.campaign().kind().command()));
             command.addAll(
                     turn.campaign().ofSeeds(spec.workload().name(), Long.toString(spec.seed())));
-            triage.report(
-                    turn, done.plan(), outcome.judgement(), List.of(), Program.command(command));
+            triage.report(turn, done.plan(), outcome.judgement(), null, Program.command(command));
         }
         turn.finishRun();
     }

@@ -6,9 +6,12 @@ import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.record.RecordException;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.cli.run.Plans;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Failure;
+import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.triage.KnownBugs;
 import java.io.PrintWriter;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The bugs of this night and of earlier ones, each with its smallest plan.
 final class Violations {
@@ -83,12 +87,26 @@ final class Violations {
     }
 
     /// Stores the smallest plan of a bug that this night has seen.
-    void keep(Signature signature, Scenario plan, String repeats, List<String> story) {
+    ///
+    /// @param run the recorded run of that plan; null if there is none
+    void keep(Signature signature, Scenario plan, String repeats, @Nullable JudgedRun run) {
+        List<String> story = run == null ? List.of() : run.story();
+        String report =
+                Optional.ofNullable(run)
+                        .map(JudgedRun::report)
+                        .map(Path::getParent)
+                        .map(RunDirectory::new)
+                        .map(ResultsSite::reportOf)
+                        .orElse(null);
         Path file = results.resolve(planName(signature));
         Plans.write(plan, file);
         Sightings.Smallest smallest =
                 new Sightings.Smallest(
-                        planName(signature), repeats, story, Program.command("replay", file));
+                        planName(signature),
+                        repeats,
+                        story,
+                        Program.command("replay", file),
+                        report);
         found.computeIfPresent(signature.id(), (id, seen) -> seen.shownBy(smallest));
     }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.cli.run;
 
 import dev.ordeal.nemesis.jvm.LinuxCluster;
+import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.MasterOption;
@@ -158,6 +159,9 @@ public final class ExploreCommand extends OrdealCommand {
                     new Exploration(
                             space, journal, record.results(), new KnownBugs(knownIds), printer);
             messages.println(Program.command(typed(Set.of("--seed"))) + " --seed " + chosen);
+            messages.println(
+                    "page of the search: "
+                            + SearchPage.file(journalDirectory(space, record.results())));
             record.announceDownload(Choices.system(space.base().system()));
             Interrupt handler = Interrupt.stopping(" the search", exploration::interrupt, messages);
             try (handler) {

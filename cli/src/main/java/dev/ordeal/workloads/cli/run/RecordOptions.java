@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.report.Summary;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.LiveLine;
 import dev.ordeal.workloads.cli.terminal.Output;
@@ -21,6 +22,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.Program;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -46,6 +48,12 @@ final class RecordOptions {
     private boolean json;
 
     @Option(
+            names = "--verbose",
+            description =
+                    "Print the whole report of a violation: its story, messages, checks and faults.")
+    private boolean verbose;
+
+    @Option(
             names = "--keep",
             description =
                     "Keep the nodes' data even if the verdict is valid. Default: delete it then.")
@@ -65,6 +73,19 @@ final class RecordOptions {
 
     boolean json() {
         return json;
+    }
+
+    boolean verbose() {
+        return verbose;
+    }
+
+    /// Prints a violation, and what to do with it.
+    void printViolation(JudgedRun judged, RunDirectory run) {
+        PrintWriter messages = messages();
+        messages.print(verbose ? judged.text() : judged.brief());
+        messages.println("report: " + run.report());
+        messages.println("to repeat it: " + Program.command("replay", run.plan()));
+        messages.println("to keep it as a regression test: " + Program.command("keep", run.path()));
     }
 
     /// Where everything but the verdict is printed.
@@ -114,10 +135,17 @@ final class RecordOptions {
                             scenario,
                             repeat,
                             Executor.of(scenario, interrupt));
-            note.apply(session.directory(), judged)
-                    .map(judged::withNote)
-                    .orElse(judged)
-                    .print(out(), json);
+            JudgedRun noted =
+                    note.apply(session.directory(), judged).map(judged::withNote).orElse(judged);
+
+            if (json || judged.judgement().violated().isEmpty()) {
+                noted.print(out(), json);
+            } else {
+                printViolation(noted, session.directory());
+                // Scripts take the verdict from the last line.
+                out().println("VIOLATED: " + Summary.of(judged.judgement()).sentence());
+                out().flush();
+            }
             return judged.exitCode();
         } catch (WrongArgument e) {
             throw e; // Nothing was started.

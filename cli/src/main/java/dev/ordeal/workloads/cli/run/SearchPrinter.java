@@ -8,13 +8,13 @@ import dev.ordeal.workloads.search.guided.Exploration;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.triage.Confirmed;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.Locale;
 
 /// Shows a search on the terminal while it runs.
 final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     private static final int MOST_EVENTS = 12;
 
+    private final RecordOptions record;
     private final boolean keepGoing;
 
     private final PrintWriter messages;
@@ -22,6 +22,7 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
 
     SearchPrinter(RecordOptions record, boolean keepGoing) {
 
+        this.record = record;
         this.keepGoing = keepGoing;
 
         messages = record.messages();
@@ -32,9 +33,10 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     public void tried(Exploration.Progress progress) {
         if (line.isDue()) {
             line.print(
-                    "%s tries, %s, %s behaviours, the last new one %s s ago"
+                    "%s %s, %s, %s behaviours, the last new one %s s ago"
                             .formatted(
                                     progress.tries(),
+                                    progress.tries() == 1 ? "try" : "tries",
                                     SearchText.hours(progress.virtualTime().toNanos()),
                                     progress.behaviours(),
                                     progress.sinceNew().toSeconds()));
@@ -51,23 +53,16 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     public boolean found(Confirmed finding) {
         RunDirectory run = finding.directory();
         line.close();
-        messages.print(finding.judged().text());
-        Inevitability.read(run).ifPresent(this::print);
+        record.printViolation(finding.judged(), run);
+        if (record.verbose()) {
+            messages.println("to shrink it further: " + Program.command("shrink", run.plan()));
+            Inevitability.read(run).ifPresent(this::print);
+        }
         messages.println(
                 "bug "
                         + finding.signature().id()
                         + ": "
                         + Printable.line(finding.signature().title()));
-        messages.println("report: " + run.report());
-        messages.println("to repeat it: " + Program.command("replay", run.plan()));
-        messages.println("to shrink it further: " + Program.command("shrink", run.plan()));
-        messages.println(
-                "to keep it as a regression test: "
-                        + Program.command(
-                                List.of(
-                                        "keep",
-                                        run.path().toString(),
-                                        "regressions/" + finding.signature().id() + ".json")));
         return keepGoing;
     }
 

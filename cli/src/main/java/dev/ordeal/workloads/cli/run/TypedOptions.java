@@ -15,7 +15,7 @@ final class TypedOptions {
         for (var option : command.getCommandSpec().options()) {
             String name = option.longestName();
             if (command.getParseResult().hasMatchedOption(option)
-                    && !List.of("--json", "--help").contains(name)
+                    && !List.of("--json", "--verbose", "--help").contains(name)
                     && !isLeftOut.test(name)) {
                 if (option.arity().max() == 0) {
                     words.add(name);

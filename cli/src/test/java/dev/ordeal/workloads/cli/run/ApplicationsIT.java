@@ -52,7 +52,8 @@ final class ApplicationsIT {
     }
 
     private String run(int exitCode, String arguments) {
-        List<String> words = new ArrayList<>(List.of(("run " + arguments).split(" ")));
+        List<String> words =
+                new ArrayList<>(List.of(("run " + arguments + " --verbose").split(" ")));
         words.addAll(
                 List.of(
                         "--system",

@@ -52,8 +52,8 @@ final class ExploreIT {
         explore(1, "--tries 200");
         Path run = directory.resolve("results/latest").toRealPath();
 
-        assertThat(out.toString()).contains("It became ", "to keep it as a regression test: ");
-        assertThat(run.resolve("report.html")).content().contains("When it became inevitable");
+        assertThat(out.toString()).contains("to keep it as a regression test: ");
+        assertThat(run.resolve("report.html")).content().contains("It became ");
         assertThat(Plans.read(run.resolve("plan.json")).plan().strikes()).hasSizeBetween(1, 3);
         ordeal(1, "replay " + run.resolve("plan.json"));
         assertThat(directory.resolve("results/latest/history.jsonl"))

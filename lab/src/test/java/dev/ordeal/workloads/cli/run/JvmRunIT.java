@@ -80,7 +80,7 @@ final class JvmRunIT {
         assertThat(messages).hasBinaryContent(firstMessages);
         assertThat(folder.resolve("results/latest/report.html"))
                 .content(StandardCharsets.UTF_8)
-                .contains("<section id=\"messages\">");
+                .contains("\"kind\":\"message\"");
         // Others began beside the violated one, and are not kept.
         try (Stream<Path> kept = Files.list(folder.resolve("results/runs"))) {
             assertThat(kept)
@@ -159,7 +159,7 @@ final class JvmRunIT {
         assertThat(source).contains("file.force(true);");
         Files.writeString(server, source.replace("file.force(true);", ""));
 
-        assertThat(run("--faults", "power", "--time", "3s", "--seed", "3"))
+        assertThat(run("--faults", "power", "--time", "3s", "--seed", "3", "--verbose"))
                 .as("%s%s", out, err)
                 .isEqualTo(1);
 

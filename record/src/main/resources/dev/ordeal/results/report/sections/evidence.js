@@ -239,12 +239,15 @@
       const free = [];
       for (const s of strikes) {
         const start = x(s.from), stop = Math.max(x(s.to), start + 4), ink = color(kindOf(s.fault));
-        let row = free.findIndex((f) => f < start);
+        // A short fault has its label beside it.
+        const words = fit(strikeWords(s), right - left - 14, 11.5), length = widthOf(words, 11.5) + 14;
+        const labelX = length <= stop - start ? start : stop + length <= width ? stop : Math.max(left, start - length);
+        let row = free.findIndex((f) => f < Math.min(start, labelX));
         if (row < 0) row = free.length;
-        free[row] = stop + 2;
+        free[row] = Math.max(stop, labelX + length) + 2;
         const rowY = y + 4 + row * 22;
         const group = svg("g", {}, svg("rect", { x: start, y: rowY, width: stop - start, height: 18, rx: 3, fill: s.effective === true ? ink : "transparent", "fill-opacity": 0.18, stroke: ink, "stroke-dasharray": s.effective === true ? null : "4 3" }));
-        if (stop - start > 60) group.append(svg("text", { x: start + 7, y: rowY + 13, "font-size": 11.5 }, fit(strikeWords(s), stop - start - 12, 11.5)));
+        group.append(svg("text", { x: labelX + 7, y: rowY + 13, "font-size": 11.5 }, words));
         body.append(withTip(group, strikeTip(s)));
       }
       y += free.length * 22 + 6;

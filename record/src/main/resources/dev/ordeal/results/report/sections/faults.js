@@ -19,7 +19,7 @@
   if (!run.strikes.length) body.append(el("p", { class: "hint" }, "No fault was struck in this run."));
   if (!bare) redraws.push(() => {
     const width = stage.clientWidth || 1000, x = scale(width);
-    const picture = svg("svg", { width, role: "img", "aria-label": "Faults, leaders and nodes over time; the tables below have the same data" });
+    const picture = svg("svg", { width, role: "img", "aria-label": "Faults, leaders and nodes over time; the list below has the same data" });
     const clipId = fresh("clip");
     const body = svg("g", { "clip-path": "url(#" + clipId + ")" }), labels = svg("g", {});
     let y = 18;
@@ -72,11 +72,11 @@
     }
     const leaders = data.nodes.length ? [] : data.leaders;
     if (leaders.length) {
-      name("leader", y + 10, true);
+      name("seen to lead", y + 10, true);
       leaders.forEach((l, i) => {
         const to = i + 1 < leaders.length ? leaders[i + 1].atNanos : end;
         if (!visible(l.atNanos, to) || !l.leader) return;
-        roleSpan(l.leader + ", term " + l.term, l.atNanos, to, y);
+        roleSpan(l.leader, l.atNanos, to, y);
       });
       y += 26;
     }

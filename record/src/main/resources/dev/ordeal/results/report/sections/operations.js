@@ -26,7 +26,7 @@
   }
   const canvas = el("canvas", { role: "img", "aria-label": "Operations of each client over time; the text report has counts and latencies" });
   stage.append(canvas);
-  const n = run.lanes.length, row = n <= 12 ? 22 : n <= 24 ? 16 : n <= 60 ? 11 : 6;
+  const n = run.lanes.length, row = n <= 8 ? 22 : n <= 16 ? 16 : n <= 28 ? 9 : 5;
   const top = 4, height = top + n * row + 22;
   canvas.style.height = height + "px";
   let x = scale(1000), hovered = null;
@@ -107,8 +107,7 @@
     }
     g.restore();
   }
-  canvas.addEventListener("pointermove", (event) => {
-    if (event.buttons) return;
+  function operationAt(event) {
     const box = canvas.getBoundingClientRect(), px = event.clientX - box.left, i = Math.floor((event.clientY - box.top - top) / row);
     let best = null, least = 7;
     if (i >= 0 && i < n) {
@@ -119,6 +118,14 @@
         if (away < least || (away === 0 && least === 0)) { best = o; least = away; }
       }
     }
+    return best;
+  }
+  const pick = (event) => { const operation = operationAt(event); if (operation) page.choose(operation); };
+  stage.addEventListener("pick", pick);
+  canvas.addEventListener("pointerup", (event) => { if (event.pointerType === "touch") pick(event); });
+  canvas.addEventListener("pointermove", (event) => {
+    if (event.buttons) return;
+    const best = operationAt(event);
     if (best !== hovered) { hovered = best; drawView(); }
     if (best) showTip(event, describe(best)); else hideTip();
   });

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.results.record.RecordException;
 import dev.ordeal.workloads.campaign.Campaign;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
@@ -53,6 +54,7 @@ public final class Exploration {
     private final KnownBugs known;
     private final Listener listener;
     private final GuidedPlans plans;
+    private final SearchPageWriter page;
     private final Tally tally = new Tally();
     private final SeenBugs seenBugs = new SeenBugs();
     private final Cancellation interrupt = new Cancellation();
@@ -72,6 +74,7 @@ public final class Exploration {
         this.known = known;
         this.listener = listener;
         plans = new GuidedPlans(space);
+        page = new SearchPageWriter(journal.directory(), results);
         if (Files.exists(journal.initialCorpus())) {
             listener.note(CorpusFile.load(journal.initialCorpus(), plans.planner.corpus, space));
         }
@@ -107,7 +110,22 @@ public final class Exploration {
                 }
             }
         }
+
+        writePage(true);
+        return summary();
+    }
+
+    private SearchSummary summary() {
         return tally.summary(Reach.of(space, plans), plans.bounds(space), known);
+    }
+
+    /// The verdict does not depend on the page.
+    private void writePage(boolean hasEnded) {
+        try {
+            page.write(summary(), hasEnded);
+        } catch (RecordException e) {
+            listener.note("the page of the search is out of date: " + e.getMessage());
+        }
     }
 
     /// Stores the best plans for [a later search][Journal#begin]. Call it after [#run].
@@ -172,6 +190,7 @@ public final class Exploration {
                 discoveries.add(Discovery.of(nextIndex, found, cpuSeconds));
             }
             if (found instanceof Confirmed confirmed) {
+                page.explain(confirmed);
                 goesOn = listener.found(confirmed);
                 break;
             }
@@ -230,6 +249,10 @@ public final class Exploration {
         journal.addUsedFiles(result.usedFiles());
         journal.append(line);
         learn(line);
+        page.count(result.tested());
+        if (page.isDue() || !discoveries.isEmpty()) {
+            writePage(false);
+        }
         if (!line.lesson().observation().behaviours().isEmpty()) {
             lastNewNanos = System.nanoTime();
         }

@@ -156,6 +156,10 @@ public final class Journal implements AutoCloseable {
     }
 
     /// A copy of the corpus that the search started from, so that it draws the same plans when it is resumed.
+    Path directory() {
+        return directory;
+    }
+
     Path initialCorpus() {
         return directory.resolve("initial-corpus.json.gz");
     }

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Scenario;
@@ -19,7 +20,8 @@ record TryResult(
         Observation observation,
         List<BugId> bugs,
         Outcome.@Nullable Cause cut,
-        List<String> usedFiles)
+        List<String> usedFiles,
+        SearchPage.Tested tested)
         implements Serializable {
     static TryResult of(Scenario plan, Executor executor) {
         Try done = Try.of(plan, executor);
@@ -31,7 +33,8 @@ record TryResult(
                         : seen,
                 BugId.allIn(plan, outcome.judgement()),
                 outcome.cut() == null ? null : outcome.cut().cause(),
-                outcome.trace().usedFiles());
+                outcome.trace().usedFiles(),
+                SearchPageWriter.testedBy(outcome));
     }
 
     boolean didNotStart() {

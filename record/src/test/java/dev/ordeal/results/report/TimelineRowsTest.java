@@ -8,12 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class MergedLogsTest {
+final class TimelineRowsTest {
     @TempDir private Path folder;
 
     /// Writes a log whose lines are a millisecond apart.
@@ -31,35 +32,47 @@ final class MergedLogsTest {
     }
 
     private List<String> rows() throws IOException {
-        return MessageDiagramTest.run(folder, "").logs().orElseThrow().rows().stream()
+        return TimelineRows.of(MessageDiagramTest.run(folder, "")).rows().stream()
                 .map(row -> (row.node() + " " + row.text()).strip())
                 .toList();
     }
 
     @Test
-    void linesOfAllNodesStandBetweenTheOperations() throws IOException {
+    void linesOfAllNodesAreMergedByTime() throws IOException {
         log(folder, "n2", 900_500_000, List.of("größer", "\u001b[32mstored\u001b[0m"));
         log(folder, "n1", 901_000_000, List.of("alone"));
 
-        assertThat(rows())
-                .containsSequence(
-                        "#1 begins at n2: write x = v2",
-                        "n2 größer",
-                        "n1 alone",
-                        "n2 stored",
-                        "#1 ends: ok");
+        assertThat(rows()).containsSequence("n2 größer", "n1 alone", "n2 stored");
     }
 
     @Test
     void neitherAFloodNorADamagedLogHidesAnotherNode() throws IOException {
-        log(folder, "n1", 0, IntStream.range(0, 3_000).mapToObj(i -> "at " + i).toList());
+        log(folder, "n1", 0, IntStream.range(0, 9_000).mapToObj(i -> "at " + i).toList());
         log(folder, "n2", 0, List.of("lost"));
         Files.writeString(folder.resolve("nodes/n2/node.log.times"), "12");
         log(folder, "n3", 400_000_000, List.of("quiet"));
 
         assertThat(rows())
                 .contains("n3 quiet", "n1 at 950")
-                .doesNotContain("n1 at 400", "n1 at 2000")
+                .doesNotContain("n1 at 8000")
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aHundredThousandMessagesMakeABoundedPageThatSaysWhatItLeftOut() throws IOException {
+        String late =
+                "{\"sent\":1900000000,\"from\":\"n2\",\"fromPort\":1,\"to\":\"n3\",\"toPort\":2,\"bytes\":160,\"text\":\"%s\"}\n"
+                        .formatted("<".repeat(160));
+        log(folder, "n1", 0, Collections.nCopies(1_000, "語<".repeat(200)));
+        String page =
+                HtmlReport.of(
+                        MessageDiagramTest.run(
+                                folder, MessageDiagramTest.MESSAGES + late.repeat(99_992)));
+        assertThat(page.getBytes(StandardCharsets.UTF_8).length).isLessThan(5_000_000);
+        assertThat(page)
+                .contains(
+                        "\"text\":\"copy x v2\"",
+                        " of 100,000 messages, those furthest",
+                        " of 1,000 log lines");
     }
 }

@@ -1,0 +1,58 @@
+package dev.ordeal.results.record;
+
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Result;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Recognizes the keys and values of operations in messages and log lines.
+public final class Mentions {
+    /// From this length on, a value with a digit identifies its operation without the key, as a UUID does.
+    private static final int ID_LENGTH = 8;
+
+    private Mentions() {}
+
+    /// Whether the text has the operation's key together with one of its values, or an id that it sent or got.
+    public static boolean identifies(String text, Operation operation) {
+        Object result =
+                operation.result() instanceof Result.Value(Object value) && !(value instanceof List)
+                        ? value
+                        : null;
+        boolean hasKey = hasWord(text, operation.key());
+        return Stream.concat(scalars(operation.argument()), scalars(result))
+                .anyMatch(value -> (hasKey || isId(value)) && hasWord(text, value));
+    }
+
+    private static boolean isId(String value) {
+        return value.length() >= ID_LENGTH && value.chars().anyMatch(Character::isDigit);
+    }
+
+    private static Stream<String> scalars(@Nullable Object value) {
+        return switch (value) {
+            case null -> Stream.empty();
+            case List<?> list -> list.stream().flatMap(Mentions::scalars);
+            case Map<?, ?> map -> map.values().stream().flatMap(Mentions::scalars);
+            default -> Stream.of(value.toString());
+        };
+    }
+
+    /// Whether the text has this value, and not only as a part of a longer word.
+    public static boolean hasWord(String text, @Nullable Object value) {
+        String word = Objects.toString(value, "");
+        for (int start = text.indexOf(word);
+                start >= 0 && !word.isEmpty();
+                start = text.indexOf(word, start + 1)) {
+            if (!isInWord(text, start - 1) && !isInWord(text, start + word.length())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isInWord(String text, int index) {
+        return index >= 0 && index < text.length() && Character.isLetterOrDigit(text.charAt(index));
+    }
+}

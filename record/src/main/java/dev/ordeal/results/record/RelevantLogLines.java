@@ -1,0 +1,85 @@
+package dev.ordeal.results.record;
+
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Operation;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/// Chooses the log lines that are about some operations: what a power failure undid meanwhile, lines with their values, errors while they
+/// ran, and what each node had last said about its role.
+public final class RelevantLogLines {
+    private static final int LINES_READ = 3_000;
+    private static final int MAX_OPERATIONS = 12;
+    private static final int MAX_PER_REASON = 4;
+
+    private static final Pattern TROUBLE =
+            Pattern.compile(
+                    "(?i)(error|exception)\\b|\\b(fatal|panic|warn(ing)?|fail(ed|ure)|timed? ?out|retr(y|ies|ying))\\b");
+    private static final Pattern ROLE =
+            Pattern.compile(
+                    "(?i)\\b(leads|leader|leading|follower|following|elected|primary(?! key)|master(?! process)|promoted|step(s|ped|ping) down)\\b");
+
+    private RelevantLogLines() {}
+
+    /// The lines in the order of their times; empty if none is about these operations.
+    ///
+    /// @param lateNanos how long after its printing a line may have got its time
+    public static List<RecordedLogs.Line> of(
+            RecordedLogs logs, History history, List<Integer> indexes, long lateNanos) {
+        List<Operation> operations =
+                indexes.reversed().stream().limit(MAX_OPERATIONS).map(history::operation).toList();
+        if (operations.isEmpty()) {
+            return List.of();
+        }
+        NavigableSet<Long> moments = new TreeSet<>();
+        operations.forEach(operation ->
+                moments.addAll(
+                        List.of(operation.invokedNanos(), history.lastNanos(operation.index()))));
+        List<RecordedLogs.Line> lines =
+                logs.nearest(moments, LINES_READ).lines().stream()
+                        .filter(line -> line.atNanos() <= moments.last() + lateNanos)
+                        .toList();
+        List<RecordedLogs.Line> meanwhile =
+                lines.stream().filter(line -> line.atNanos() >= moments.first()).toList();
+
+        Set<RecordedLogs.Line> chosen = new HashSet<>(lastRoles(lines));
+        chosen.addAll(first(lines.reversed(), line -> line.undone().isPresent()));
+        chosen.addAll(
+                first(
+                        meanwhile,
+                        line ->
+                                operations.stream()
+                                        .anyMatch(operation ->
+                                                Mentions.identifies(line.text(), operation))));
+        chosen.addAll(first(meanwhile, line -> TROUBLE.matcher(line.text()).find()));
+        return lines.stream().filter(chosen::contains).toList();
+    }
+
+    /// Of lines that differ only in their numbers, one is enough.
+    private static List<RecordedLogs.Line> first(
+            List<RecordedLogs.Line> lines, Predicate<RecordedLogs.Line> isWanted) {
+        Set<String> shapes = new HashSet<>();
+        return lines.stream()
+                .filter(isWanted)
+                .filter(line -> shapes.add(line.node() + line.text().replaceAll("\\d+", "")))
+                .limit(MAX_PER_REASON)
+                .toList();
+    }
+
+    /// Of each node, the last of these lines that names a role in a replicated system.
+    public static Collection<RecordedLogs.Line> lastRoles(List<RecordedLogs.Line> lines) {
+        Map<String, RecordedLogs.Line> byNode = new TreeMap<>();
+        lines.stream()
+                .filter(line -> ROLE.matcher(line.text()).find())
+                .forEach(line -> byNode.put(line.node(), line));
+        return byNode.values();
+    }
+}

@@ -1,0 +1,32 @@
+package dev.ordeal.results.record;
+
+import java.util.Objects;
+
+/// What a triage knows about the run that confirmed its finding: `triage.json`.
+///
+/// @param minimal whether the shrinker could leave nothing more out
+/// @param whyNotBranched why the record has no [Inevitability]; empty if it has one
+public record TriageNotes(boolean minimal, String whyNotBranched) {
+    public static final TriageNotes NONE =
+            new TriageNotes(
+                    false, "only ordeal explore measures it, after it has shrunk a finding");
+
+    private static final String FILE = "triage.json";
+
+    public TriageNotes {
+        Objects.requireNonNull(whyNotBranched);
+    }
+
+    public void write(RunDirectory run) {
+        StoredJson.write(run.path().resolve(FILE), this);
+    }
+
+    /// [#NONE] if the record has none, or damaged ones.
+    public static TriageNotes read(RunDirectory run) {
+        try {
+            return StoredJson.find(run.path().resolve(FILE), TriageNotes.class).orElse(NONE);
+        } catch (RecordException e) {
+            return NONE;
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package dev.ordeal.results.report;
+
+import static dev.ordeal.results.report.Descriptions.plural;
+
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.record.RunFacts;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A violation in a few lines for the terminal: the sentence, the cause and the first evidence. [TextReport] has the rest.
+final class BriefReport {
+    /// The lines that a command prints around it must fit on the screen too.
+    static final int MAX_LINES = 18;
+
+    private static final int MAX_NOTES = 3;
+    private static final int MAX_OTHER_KINDS = 2;
+    private static final int MAX_OPERATIONS = 4;
+
+    private BriefReport() {}
+
+    static String of(ReportedRun run, Cause cause) {
+        List<Finding> violated = run.judgement().violated();
+        List<String> lines = new ArrayList<>();
+        lines.add("VIOLATED: " + Findings.headline(run.judgement()));
+        cause.lines().forEach(line -> lines.add("  " + line));
+        List<String> end = new ArrayList<>();
+        others(violated).ifPresent(end::add);
+        end.addAll(notes(run));
+        lines.addAll(evidence(run, violated.getFirst(), MAX_LINES - lines.size() - end.size()));
+        lines.addAll(end);
+        return lines.stream()
+                .map(line -> Printable.line(line) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /// The other checks, and the other kinds of evidence of the first one.
+    private static Optional<String> others(List<Finding> violated) {
+        Set<String> kinds = new HashSet<>();
+        Stream<String> ofFirst =
+                Findings.evidence(violated.getFirst()).stream()
+                        .filter(piece -> kinds.add(piece.kind()))
+                        .skip(1)
+                        .limit(MAX_OTHER_KINDS)
+                        .map(Evidence::sentence);
+        Stream<String> ofOthers =
+                violated.stream()
+                        .skip(1)
+                        .map(finding -> finding.check() + ": " + finding.verdict().sentence());
+        return Stream.concat(ofFirst, ofOthers)
+                .reduce((one, other) -> one + "; " + other)
+                .map("Also violated: "::concat);
+    }
+
+    /// A note may qualify the verdict, so none is dropped: the last line has all that remain.
+    private static List<String> notes(ReportedRun run) {
+        List<String> notes = new ArrayList<>(run.notes());
+        run.facts().map(RunFacts::reservations).ifPresent(notes::addAll);
+        while (notes.size() > MAX_NOTES) {
+            String last = notes.removeLast();
+            notes.add(notes.removeLast() + "; " + last);
+        }
+        return notes.stream().map(note -> "Note: " + note).toList();
+    }
+
+    private static List<String> evidence(ReportedRun run, Finding finding, int maxLines) {
+        Evidence piece = Findings.evidence(finding).getFirst();
+        List<Integer> operations = piece.operations().stream().distinct().sorted().toList();
+        int skipped = Math.max(0, operations.size() - MAX_OPERATIONS);
+        List<String> rows =
+                TextReport.rows(
+                        run.history(),
+                        operations.subList(skipped, operations.size()),
+                        piece.nodeFacts());
+        if (rows.isEmpty()) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>(PageData.first(rows, maxLines - 1));
+        int more = skipped + rows.size() - lines.size();
+        lines.addFirst(
+                "Evidence (%s)%s"
+                        .formatted(
+                                finding.check(),
+                                more == 0
+                                        ? ""
+                                        : ", without "
+                                                + plural(more, "line")
+                                                + " that the report has"));
+        return lines;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.ordeal.results.report;
+
+import static dev.ordeal.results.report.Descriptions.cut;
+
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.Printable;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The one error with which some operations failed.
+final class CommonError {
+    private static final int MAX_LENGTH = 200;
+
+    /// A service may log after it has answered, and Ordeal reads real logs a little later.
+    private static final long LATE_NANOS = 100_000_000;
+
+    private static final Pattern MARKUP =
+            Pattern.compile("(?is)\\s*<(!doctype|html|head|body|h1)\\b.*");
+
+    /// The line of a stack trace that names the exception, in Python, Java, JavaScript, Ruby and Go.
+    private static final Pattern EXCEPTION =
+            Pattern.compile(
+                    "(?<![\\w.$]|Server )([\\w.$:]*(Error|Exception)( \\[\\w+])?(: | \\()|panic( serving \\S+)?: ).+|^(error|([a-z_]\\w*\\.)+[A-Z]\\w+): .+");
+
+    private CommonError() {}
+
+    /// Empty unless all failed with the same error, apart from its numbers.
+    static Optional<String> of(ReportedRun run, List<Operation> operations) {
+        if (operations.isEmpty()
+                || operations.stream()
+                        .anyMatch(operation ->
+                                operation.outcome() == Outcome.OK || operation.error() == null)) {
+            return Optional.empty();
+        }
+        List<String> errors =
+                operations.stream()
+                        .map(operation -> Descriptions.firstLine(String.valueOf(operation.error())))
+                        .toList();
+        if (errors.stream()
+                        .map(error -> error.replaceAll("(?<!HTTP |\\d)\\d+", ""))
+                        .distinct()
+                        .count()
+                > 1) {
+            return Optional.empty();
+        }
+        String logged =
+                operations.reversed().stream()
+                        .flatMap(operation -> logged(run, operation).stream())
+                        .findFirst()
+                        .orElse("");
+        return Optional.of(
+                Printable.line("\"" + cut(errors.getLast(), MAX_LENGTH) + "\"" + logged));
+    }
+
+    /// An error page says nothing that its status does not.
+    static String withoutMarkup(String error) {
+        return error.startsWith("HTTP ") ? MARKUP.matcher(error).replaceFirst("") : error;
+    }
+
+    /// The first exception that was logged while an operation ran, preferably by its own node.
+    static Optional<String> logged(ReportedRun run, Operation operation) {
+        long untilNanos = run.endOf(operation) + LATE_NANOS;
+        return run.logLines().lines().stream()
+                .filter(line ->
+                        line.atNanos() >= operation.invokedNanos() && line.atNanos() <= untilNanos)
+                .sorted(Comparator.comparing(line -> !line.node().equals(operation.node())))
+                .flatMap(line ->
+                        EXCEPTION
+                                .matcher(line.text())
+                                .results()
+                                .map(exception ->
+                                        ", and %s logged \"%s\""
+                                                .formatted(
+                                                        line.node(),
+                                                        cut(exception.group(), MAX_LENGTH))))
+                .findFirst();
+    }
+}

@@ -1,0 +1,99 @@
+package dev.ordeal.results.report;
+
+import static dev.ordeal.results.report.Descriptions.cut;
+import static dev.ordeal.results.report.Descriptions.named;
+import static dev.ordeal.results.report.Descriptions.span;
+
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.results.record.RecordedLogs;
+import dev.ordeal.results.record.RelevantLogLines;
+import dev.ordeal.results.record.RunFacts;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// Finds operations that a node of a cluster answered without hearing from any other node.
+record LocalAnswers(ReportedRun run) {
+    private static final int MAX_QUOTE = 120;
+
+    /// False also if the record cannot tell.
+    boolean isLocal(Operation operation) {
+        // Only these records have all messages.
+        return run.facts().filter(RunFacts::isInVirtualTime).isPresent()
+                && operation.outcome() == Outcome.OK
+                && !run.messages().lacksSome(0, operation.returnedNanos())
+                && lastHeard(operation).stream().anyMatch(nanos -> nanos < operation.invokedNanos())
+                && wasAnsweredByItsNode(operation);
+    }
+
+    /// A client may follow a redirect, or choose its server itself.
+    private boolean wasAnsweredByItsNode(Operation operation) {
+        List<String> nodes = run.messages().nodes();
+        return run.messages().all().stream()
+                .anyMatch(message ->
+                        message.from().equals(operation.node())
+                                && !nodes.contains(message.to())
+                                && message.sentNanos() >= operation.invokedNanos()
+                                && message.sentNanos() <= operation.returnedNanos());
+    }
+
+    /// When a message of another node last reached the operation's node, up to its response.
+    OptionalLong lastHeard(Operation operation) {
+        return run.messages().all().stream()
+                .filter(message ->
+                        message.to().equals(operation.node())
+                                && run.messages().nodes().contains(message.from()))
+                .mapToLong(message ->
+                        Objects.requireNonNullElse(message.arrivedNanos(), Long.MAX_VALUE))
+                .filter(nanos -> nanos <= operation.returnedNanos())
+                .max();
+    }
+
+    Optional<String> sentence(FirstViolation violation) {
+        return violation.lastOperations().stream()
+                .filter(this::isLocal)
+                .max(
+                        Comparator.comparingLong(operation ->
+                                operation.invokedNanos() - lastHeard(operation).orElseThrow()))
+                .map(operation ->
+                        "%s answered %s on its own: no message from another node had reached it for %s.%s"
+                                .formatted(
+                                        operation.node(),
+                                        named(operation),
+                                        span(
+                                                operation.returnedNanos()
+                                                        - lastHeard(operation).orElseThrow()),
+                                        roles(operation)));
+    }
+
+    /// What that node believed, and what another one had logged since.
+    private String roles(Operation operation) {
+        Collection<RecordedLogs.Line> roles =
+                RelevantLogLines.lastRoles(
+                        run.logLines().lines().stream()
+                                .filter(line -> line.atNanos() <= operation.returnedNanos())
+                                .toList());
+        return roles.stream()
+                .filter(line -> line.node().equals(operation.node()))
+                .findFirst()
+                .map(own -> {
+                    String newer =
+                            roles.stream()
+                                    .filter(line -> line.atNanos() > own.atNanos())
+                                    .max(Comparator.comparingLong(RecordedLogs.Line::atNanos))
+                                    .map(line ->
+                                            "; %s had since logged `%s`"
+                                                    .formatted(
+                                                            line.node(),
+                                                            cut(line.text(), MAX_QUOTE)))
+                                    .orElse("");
+                    return " Its last log line about its role was `%s`%s."
+                            .formatted(cut(own.text(), MAX_QUOTE), newer);
+                })
+                .orElse("");
+    }
+}

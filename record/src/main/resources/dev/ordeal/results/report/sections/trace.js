@@ -1,0 +1,102 @@
+(body, data, page) => {
+  const { run, el, svg, at, count, plural, clip, operations, core, view, redraws, choice, choose, OUTCOMES } = page;
+  const STEP = 300, LANE = 16, MAX_LANES = 12;
+  const KINDS = { operation: "operations", message: "messages", log: "logs", disk: "disk", fault: "faults", node: "node states" };
+
+  const rows = operations.flatMap((o) => {
+    const row = { kind: "operation", node: o.node, operation: o.index, evidence: core.has(o) };
+    const outcome = OUTCOMES[o.outcome] + (o.error ? ": " + o.error : "");
+    const begins = { ...row, at: o.invoked, text: `#${o.index} begins: ${o.what}` + (o.ended === null ? ` (${outcome})` : "") };
+    return o.ended === null ? [begins] : [begins, { ...row, at: o.ended, text: `#${o.index} ends: ${outcome}` }];
+  }).concat(data.rows).sort((a, b) => a.at - b.at);
+  const machines = [...new Set([...data.nodes, ...rows.flatMap((row) => [row.node, row.to])])].filter(Boolean)
+    .sort((a, b) => (b === "clients") - (a === "clients") || a.localeCompare(b, "en", { numeric: true }));
+  const hasLanes = machines.length <= MAX_LANES && rows.some((row) => row.to);
+
+  // ---------------------------------------------------------------- filters
+  const service = el("select", { id: "by-service" }, el("option", { value: "" }, "all"), machines.map((name) => el("option", { value: name }, name)));
+  const search = el("input", { id: "by-text", type: "search", placeholder: "words (press /)" });
+  const hasEvidence = run.findings.some((finding) => finding.state === "violated") && rows.some((row) => row.evidence);
+  const onlyEvidence = el("input", { id: "only-evidence", type: "checkbox", checked: hasEvidence });
+  const kinds = new Map(Object.keys(KINDS).filter((kind) => rows.some((row) => row.kind === kind)).map((kind) => [kind, el("input", { id: "show-" + kind, type: "checkbox", checked: true })]));
+  const controls = el("div", { class: "controls" }, el("label", {}, "Service ", service), el("label", {}, "Text ", search),
+    [...kinds].map(([kind, box]) => el("label", {}, box, " " + KINDS[kind])), hasEvidence ? el("label", {}, onlyEvidence, " only the evidence") : null);
+  controls.addEventListener("input", (event) => {
+    if (event.target === search) onlyEvidence.checked = false;
+    showRows();
+  });
+  addEventListener("keydown", (event) => {
+    if (event.key === "/" && event.target !== search && !event.ctrlKey && !event.metaKey) {
+      event.preventDefault();
+      search.focus();
+    }
+  });
+
+  /** A chosen operation brings what was traced to it, also later, and hides what was traced to others. */
+  function isChosen(row) {
+    if (choice.operation && row.operation !== undefined) return row.operation === choice.operation.index;
+    return row.at >= view.from && (row.at <= view.to || view.to === page.end);
+  }
+  function matching() {
+    const words = search.value.toLowerCase().split(/\s+/).filter(Boolean);
+    const inForce = run.strikes.filter((s) => !s.skipped && s.from < view.from && s.to >= view.from)
+      .map((s) => ({ at: s.from, kind: "fault", evidence: true, text: "still in force: " + page.strikeWords(s) }));
+    return inForce.concat(rows.filter(isChosen)).filter((row) => kinds.get(row.kind).checked && (row.evidence || !onlyEvidence.checked)
+      && (!service.value || row.kind === "fault" || row.node === service.value || row.to === service.value)
+      && words.every((word) => [row.node, row.to, row.trouble, row.text].join(" ").toLowerCase().includes(word)));
+  }
+
+  // ---------------------------------------------------------------- rows
+  const list = el("div", { class: "rows", tabindex: 0, role: "group", "aria-label": "What happened in the chosen time" });
+  const status = el("p", { class: "hint", role: "status" });
+  function lanes(row) {
+    const x = (name) => (machines.indexOf(name) + 0.5) * LANE, tip = x(row.to) > x(row.node) ? -5 : 5;
+    return svg("svg", { width: machines.length * LANE, height: 20, "aria-hidden": "true" },
+      svg("path", { class: "lanes", d: machines.map((name) => `M${x(name)} 0v20`).join("") }),
+      row.node ? svg("circle", { cx: x(row.node), cy: 10, r: 2.5 }) : null,
+      row.to ? svg("path", { d: `M${x(row.node)} 10H${x(row.to)}m${tip} -4l${-tip} 4l${tip} 4` }) : null);
+  }
+  const line = (row) => el("div", { class: "row " + row.kind + (row.trouble ? " trouble" : "") + (row.evidence ? " evidence" : "") },
+    el("span", { class: "when" }, at(row.at, page.unit[1] === 1 ? 0 : 4)), hasLanes ? lanes(row) : null,
+    el("span", { class: "who" }, row.to ? row.node + " → " + row.to : [row.node, ["log", "disk", "fault"].includes(row.kind) && row.kind].filter(Boolean).join(" ")),
+    el("span", { class: "text" }, (row.trouble ? `[${row.trouble}] ` : "") + (row.text || "")));
+  function append(found, from) {
+    list.append(...found.slice(from, from + STEP).map(line));
+    if (found.length <= from + STEP) return;
+    const more = el("button", { type: "button" }, "Show more of the other " + count(found.length - from - STEP));
+    more.addEventListener("click", () => { list.focus(); more.remove(); append(found, from + STEP); });
+    list.append(more);
+  }
+  function showRows() {
+    const found = matching();
+    list.replaceChildren();
+    list.scrollTop = 0;
+    append(found, 0);
+    status.textContent = plural(found.length, "row") + (choice.operation ? " for #" + choice.operation.index : ` from ${at(view.from)} to ${at(view.to)}`);
+  }
+
+  // ---------------------------------------------------------------- operations to choose from
+  const picker = el("select", { id: "by-operation", size: 5, "aria-label": "Operation to show" });
+  picker.addEventListener("change", () => choose(operations.find((o) => String(o.index) === picker.value)));
+  picker.addEventListener("keydown", (event) => { if (event.key === "Escape") choose(null); });
+  function showOperations() {
+    const option = (o) => el("option", { value: o.index }, `#${o.index} ${clip(o.what, 60)}`);
+    const others = operations.filter((o) => !core.has(o) && o.until >= view.from && o.invoked <= view.to);
+    picker.replaceChildren(el("option", { value: "" }, "No operation chosen"));
+    if (core.size) picker.append(el("optgroup", { label: "The evidence" }, [...core].sort((a, b) => a.index - b.index).map(option)));
+    picker.append(el("optgroup", { label: others.length > STEP ? `The first ${STEP} in this time` : "In this time" }, others.slice(0, STEP).map(option)));
+  }
+
+  body.append(controls, el("div", { class: "trace" }, picker, list), status, ...data.leftOut.map((sentence) => el("p", { class: "hint left-out" }, sentence)));
+  let shown = null;
+  redraws.push(() => {
+    const chosen = choice.operation ? String(choice.operation.index) : "", state = [view.from, view.to, chosen].join();
+    if (state === shown) return;
+    if (shown !== null) onlyEvidence.checked = false;
+    shown = state;
+    // The list stays as it is while the arrow keys move through it.
+    if (!chosen || ![...picker.options].some((option) => option.value === chosen)) showOperations();
+    picker.value = chosen;
+    showRows();
+  });
+}

@@ -1,0 +1,62 @@
+"use strict";
+(() => {
+  const { root, el, byId, count, plural, badge, table, chart } = blocks;
+  const { head, bugs, doubts, tested, grid, bounds, curve } = JSON.parse(byId("data").textContent);
+  const sum = (numbers) => numbers.reduce((a, b) => a + b, 0);
+  const distinct = (values) => [...new Set(values)];
+  const tries = (n) => plural(n, "try", "tries");
+  const total = sum(Object.values(head.tries));
+  const hint = (text) => el("p", { class: "hint" }, text);
+  const never = () => el("span", { class: "badge undecided" }, "never");
+  const link = (file, text) => el("a", { href: file.split("/").map(encodeURIComponent).join("/") }, text);
+  const section = (id, heading, ...parts) => document.querySelector("main").append(el("section", { id }, el("h2", {}, heading), el("div", { class: "body" }, ...parts)));
+
+  byId("tiles").append(...[["Tries", total], ...Object.entries(head.tries), ["Behaviours", curve.at(-1)]].map(([name, n]) => el("div", {}, el("dt", {}, name), el("dd", {}, count(n)))));
+  if (!head.ended) byId("tiles").after(el("p", { class: "notice" }, `The search had not ended at ${head.writtenAt.replace("T", " ")}. Reload the page to see more.`));
+
+  if (bugs.length) {
+    section("bugs", "Findings", bugs.map((bug) => el("div", { class: "case" },
+      el("h3", {}, badge(bug.known ? "known" : "violated"), el("span", { class: "mono" }, bug.id), "first in try " + bug.index),
+      el("p", { class: "sentence" }, bug.report ? link("../../" + bug.report, bug.title) : bug.title),
+      bug.brief ? el("pre", {}, bug.brief) : el("p", {}, bug.sentence),
+      bug.report ? null : hint("It was known, so this search made no report of it."))));
+  }
+  if (doubts.length) {
+    section("doubts", "Tries without a verdict", table(null, ["Tries", "Why", "The first"], doubts.map((doubt) => [count(doubt.tries), doubt.sentence, link(doubt.plan, "plan")]), ["number", "", "time"]));
+  }
+
+  const counts = (kind, verb, byName) => (Object.keys(byName).length ? table(null, [kind, verb, "Violated in"],
+    Object.entries(byName).sort(([, a], [, b]) => a.tries - b.tries).map(([name, n]) => [name, n.tries ? tries(n.tries) : never(), n.violated ? tries(n.violated) : "–"]), ["", "number", "number"]) : null);
+  section("checks", "Checks and assertions", counts("Check", "Decided in", tested.checks), counts("Assertion", "Reached in", tested.assertions),
+    tested.tries < total ? hint(`Only ${count(tested.tries)} of ${tries(total)} are counted here, because the search was resumed.`) : null);
+
+  function cell(cells) {
+    if (!cells.length) return "–";
+    const tried = cells.filter((one) => one.tries).length, violated = sum(cells.map((one) => one.violated));
+    if (!tried) return never();
+    return el("span", {}, count(sum(cells.map((one) => one.tries))), violated ? [" ", el("span", { class: "badge violated" }, "✕ " + count(violated))] : null,
+      tried < cells.length ? el("div", { class: "muted" }, `at ${tried} of ${cells.length} events`) : null);
+  }
+  function matrix(cells, heading, nameOf) {
+    const faults = distinct(cells.map((one) => one.fault));
+    return table(null, [heading, ...faults], distinct(cells.map(nameOf)).map((name) => [el("b", {}, name), ...faults.map((fault) => cell(cells.filter((one) => nameOf(one) === name && one.fault === fault)))]));
+  }
+  if (grid.length) {
+    const withEvents = distinct(grid.filter((one) => one.event).map((one) => one.service));
+    section("grid", "Services and faults", hint("How often each fault was tried. ✕ counts the violated tries, which may have had other faults too; – does not apply."), matrix(grid, "Service", (one) => one.service),
+      withEvents.map((service) => el("details", {}, el("summary", {}, service + ", event by event"), matrix(grid.filter((one) => one.service === service), "Event", (one) => one.event || "at any moment"))));
+  }
+  section("bounds", "Bounds", el("ul", {}, bounds.map((sentence) => el("li", {}, sentence))));
+
+  const stage = el("div", { class: "stage chart" });
+  section("curve", "Behaviours by try", hint("While the curve rises, more tries show more."), stage);
+  const points = new Map([[0, 0], ...curve.map((behaviours, i) => [Math.ceil(total * (i + 1) / curve.length), behaviours])]);
+  const drawn = chart(stage, "Behaviours by try", [...points.keys()], [{ label: "behaviours", ink: "ok", width: 2, dash: [], values: [...points.values()] }], {
+    format: count, gutter: 52, at: (x) => "after " + tries(x), ticks: () => distinct([0, 1, 2, 3, 4].map((i) => Math.round(total * i / 4))).map((x) => [x, count(x)]),
+  });
+  const draw = () => drawn.show(0, total);
+  draw();
+  blocks.theme(draw);
+  addEventListener("resize", draw);
+  root.dataset.drawn = "true";
+})();

@@ -1,0 +1,254 @@
+package dev.ordeal.workloads.search.guided;
+
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.results.night.Signature;
+import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.site.ResultsSite;
+import dev.ordeal.results.site.SearchPage;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.search.coverage.Feature;
+import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.triage.Confirmed;
+import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Counts what the tries of a search have tested, and keeps its [SearchPage] up to date.
+final class SearchPageWriter {
+    private static final long INTERVAL_NANOS = 5_000_000_000L;
+
+    /// The row for faults that name no node.
+    private static final String EVERYWHERE = "(all)";
+
+    private final Path directory;
+    private final Path results;
+    private final Map<String, String> briefsById = new HashMap<>();
+    private SearchPage.Tested tested;
+    private long writtenNanos = System.nanoTime() - INTERVAL_NANOS;
+
+    /// Goes on from the page that the directory has.
+    SearchPageWriter(Path directory, Path results) {
+        this.directory = directory;
+        this.results = results;
+        Optional<SearchPage> earlier = SearchPage.read(directory);
+        tested = earlier.map(SearchPage::tested).orElse(SearchPage.Tested.NONE);
+        earlier.ifPresent(
+                page -> page.bugs().forEach(bug -> briefsById.put(bug.id(), bug.brief())));
+    }
+
+    /// What one try has tested.
+    static SearchPage.Tested testedBy(Outcome outcome) {
+        List<Finding> findings = outcome.judgement().findings();
+        boolean isConclusive =
+                outcome.cut() == null
+                        && findings.stream()
+                                .allMatch(finding ->
+                                        finding.isAboutAPromise()
+                                                || finding.verdict() instanceof Verdict.Valid);
+        Map<String, SearchPage.Count> checks = new TreeMap<>();
+        for (Finding finding : findings) {
+            if (finding.isAboutAPromise()) {
+                boolean isViolated = finding.verdict() instanceof Verdict.Violated;
+                boolean holds = isConclusive && finding.verdict() instanceof Verdict.Valid;
+                checks.put(
+                        finding.check(), SearchPage.Count.ofTry(isViolated || holds, isViolated));
+            }
+        }
+        List<String> failures =
+                outcome.history()
+                        .nemesis(NemesisEvent.NodeFailed.class)
+                        .filter(failure -> failure.excuse().isEmpty())
+                        .map(NemesisEvent.NodeFailed::reason)
+                        .toList();
+        Map<String, SearchPage.Count> assertions = new TreeMap<>();
+        outcome.trace()
+                .expected()
+                .forEach((name, isReached) ->
+                        assertions.put(
+                                name,
+                                SearchPage.Count.ofTry(
+                                        isReached,
+                                        failures.stream()
+                                                .anyMatch(reason -> reason.endsWith(name)))));
+        return new SearchPage.Tested(
+                1,
+                checks,
+                assertions,
+                struck(outcome.history(), !outcome.judgement().violated().isEmpty()));
+    }
+
+    private static Map<String, Map<String, SearchPage.Count>> struck(
+            History history, boolean isViolated) {
+        Set<Integer> effective =
+                history.nemesis(NemesisEvent.FaultProbed.class)
+                        .filter(NemesisEvent.FaultProbed::effective)
+                        .map(probe -> probe.fault().id())
+                        .collect(Collectors.toSet());
+        Map<String, Map<String, SearchPage.Count>> struck = new TreeMap<>();
+        history.nemesis(NemesisEvent.FaultInjected.class)
+                .filter(strike -> effective.contains(strike.fault().id()))
+                .forEach(strike -> {
+                    Set<String> nodes = new TreeSet<>(strike.nodes());
+                    Stream.concat(strike.cut().stream(), strike.impaired().stream())
+                            .forEach(link -> nodes.addAll(List.of(link.from(), link.to())));
+                    for (String node : nodes.isEmpty() ? Set.of(EVERYWHERE) : nodes) {
+                        struck.computeIfAbsent(node, name -> new TreeMap<>())
+                                .put(
+                                        Feature.ofFault(strike.fault().fault()).subject(),
+                                        SearchPage.Count.ofTry(true, isViolated));
+                    }
+                });
+        return struck;
+    }
+
+    void count(SearchPage.Tested ofTry) {
+        tested = tested.plus(ofTry);
+    }
+
+    void explain(Confirmed finding) {
+        briefsById.put(finding.signature().id(), finding.judged().brief());
+    }
+
+    boolean isDue() {
+        return System.nanoTime() - writtenNanos >= INTERVAL_NANOS;
+    }
+
+    void write(SearchSummary summary, boolean hasEnded) {
+        List<SearchPage.Bug> bugs =
+                Stream.concat(
+                                summary.discoveries().stream().map(found -> bug(found, false)),
+                                summary.known().stream().map(found -> bug(found, true)))
+                        .toList();
+        List<SearchPage.Doubt> doubts =
+                summary.doubts().stream()
+                        .map(doubt ->
+                                new SearchPage.Doubt(
+                                        doubt.sentence(),
+                                        doubt.tries(),
+                                        Path.of(doubt.plan()).getFileName().toString()))
+                        .toList();
+        new SearchPage(
+                        head(summary, hasEnded),
+                        bugs,
+                        doubts,
+                        tested,
+                        grid(summary),
+                        bounds(summary),
+                        summary.curve())
+                .write(directory);
+        if (hasEnded) {
+            new ResultsSite(results).refresh(Set.of());
+        }
+        writtenNanos = System.nanoTime();
+    }
+
+    private SearchPage.Head head(SearchSummary summary, boolean hasEnded) {
+        Map<String, Integer> tries = new LinkedHashMap<>();
+        summary.results().forEach((result, count) -> tries.put(word(result), count));
+        boolean hasVerdict = hasEnded || !summary.discoveries().isEmpty();
+        return new SearchPage.Head(
+                directory.getFileName().toString(),
+                OffsetDateTime.now(ZoneId.systemDefault())
+                        .truncatedTo(ChronoUnit.SECONDS)
+                        .toString(),
+                hasEnded,
+                hasVerdict ? word(summary.exitCode()) : "unfinished",
+                hasVerdict ? summary.sentence() : "no new violation so far",
+                tries);
+    }
+
+    private static String word(ExitCode result) {
+        return result.name().toLowerCase(Locale.ROOT);
+    }
+
+    private SearchPage.Bug bug(Discovery found, boolean isKnown) {
+        Signature signature = found.signature();
+        String id = signature == null ? "" : signature.id();
+        String report =
+                found.run().isEmpty()
+                        ? Signatures.read(results)
+                                .find(id)
+                                .map(earlier -> earlier.smallest().report())
+                                .orElse("")
+                        : ResultsSite.reportOf(new RunDirectory(Path.of(found.run())));
+        return new SearchPage.Bug(
+                id,
+                signature == null ? found.cause() : signature.title(),
+                found.sentence(),
+                found.index(),
+                isKnown,
+                report,
+                briefsById.getOrDefault(id, ""));
+    }
+
+    /// The search of an application has a grid of its own. For a replicated system, it is nodes and kinds of faults.
+    private List<SearchPage.Cell> grid(SearchSummary summary) {
+        SearchBounds bounds = summary.bounds();
+        if (bounds != null && !bounds.grid().isEmpty()) {
+            return bounds.grid().stream()
+                    .map(cell ->
+                            new SearchPage.Cell(
+                                    cell.service(),
+                                    cell.event(),
+                                    cell.fault(),
+                                    cell.tries(),
+                                    cell.violations()))
+                    .toList();
+        }
+        List<SearchPage.Cell> cells = new ArrayList<>();
+        Map<String, SearchPage.Count> everywhere =
+                tested.struck().getOrDefault(EVERYWHERE, Map.of());
+        Set<String> nodes = new TreeSet<>(tested.struck().keySet());
+        if (nodes.size() > 1) {
+            nodes.remove(EVERYWHERE);
+        } else if (nodes.isEmpty()) {
+            nodes.add(EVERYWHERE);
+        }
+        for (String node : nodes) {
+            for (String fault : summary.reach().faults().keySet()) {
+                SearchPage.Count count =
+                        tested.struck()
+                                .getOrDefault(node, Map.of())
+                                .getOrDefault(
+                                        fault,
+                                        everywhere.getOrDefault(fault, new SearchPage.Count(0, 0)));
+                cells.add(new SearchPage.Cell(node, "", fault, count.tries(), count.violated()));
+            }
+        }
+        return cells;
+    }
+
+    private static List<String> bounds(SearchSummary summary) {
+        List<String> sentences = new ArrayList<>();
+        Optional.ofNullable(summary.bounds())
+                .map(SearchBounds::sentences)
+                .ifPresent(sentences::addAll);
+        sentences.add(
+                summary.reach().nodeCounts().stream()
+                        .sorted()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(", ", "Nodes: ", "")));
+        summary.reach()
+                .milestones()
+                .forEach((what, isReached) ->
+                        sentences.add((isReached ? "Reached: " : "Never: ") + what));
+        return sentences;
+    }
+}
