@@ -2,10 +2,12 @@ package dev.ordeal.checker;
 
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Descriptions;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +17,10 @@ import java.util.stream.Stream;
 
 /// Checks that no test command of the user failed. Each is an operation: `ok` if it passed, unknown if it could not tell, and otherwise failed, with
 /// its exit code in the first line of the error, and its output in the others.
-final class TestCommands {
+public final class TestCommands {
     static final String NAME = "test commands";
+
+    private static final String UNFINISHED = "unfinished-test";
 
     /// As many as the report for a terminal shows.
     private static final int LINES = 12;
@@ -31,6 +35,11 @@ final class TestCommands {
                     .toList();
 
     private TestCommands() {}
+
+    /// The event that says that a command which the verdict needs has no result.
+    public static NemesisEvent unfinished(long timeNanos, String sentence) {
+        return new NemesisEvent.Foreign(timeNanos, UNFINISHED, Map.of("sentence", sentence));
+    }
 
     static Finding check(History history) {
         long loadBegan = history.enteredNanos(RunPhase.LOAD);
@@ -57,11 +66,15 @@ final class TestCommands {
                 hasResult |= isOfLoad || command.invokedNanos() >= finalPhase;
             }
         }
-        List<String> open =
-                hasLoad && hasResult
-                        ? List.of()
-                        : List.of(
-                                "no test of the load came to a result: run longer, or with fewer faults");
+        List<String> open = new ArrayList<>();
+        history.nemesis(NemesisEvent.Foreign.class)
+                .filter(event -> event.f().equals(UNFINISHED))
+                .map(event -> String.valueOf(event.value().get("sentence")))
+                .distinct()
+                .forEach(open::add);
+        if (!hasLoad || !hasResult) {
+            open.add("no test of the load came to a result: run longer, or with fewer faults");
+        }
         String valid =
                 "%s passed, %s could not tell"
                         .formatted(

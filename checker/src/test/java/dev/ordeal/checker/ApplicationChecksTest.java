@@ -102,6 +102,14 @@ final class ApplicationChecksTest {
     }
 
     @Test
+    void aLastCommandThatDidNotRunLeavesTheTestsUndecided() {
+        enter(RunPhase.LOAD);
+        ok("load", "k1");
+        log.nemesis(TestCommands.unfinished(++now, "finally_count did not run"));
+        assertThat(verdict(TestCommands.NAME)).isInstanceOf(Verdict.Undecided.class);
+    }
+
+    @Test
     void testsThatPassOnlyOutsideOfTheLoadProveNothing() {
         ok("load", "k1");
         enter(RunPhase.LOAD);

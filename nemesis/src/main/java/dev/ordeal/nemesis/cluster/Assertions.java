@@ -52,6 +52,8 @@ public final class Assertions {
     /// Of the logs, those that no line has shown yet, by what is expected.
     private final Map<String, Pattern> unseen = new TreeMap<>();
 
+    private volatile boolean isSetupComplete;
+
     Assertions(LogRules logs) {
         for (String rule : logs.expected()) {
             String what = "the log shows " + rule;
@@ -100,6 +102,9 @@ public final class Assertions {
         try (JsonParser parser = JSON.createParser(line.replace("\0", ""))) {
             while (parser.nextToken() != null) {
                 JsonNode event = JSON.readTree(parser);
+                if (event.at("/antithesis_setup/status").asText().equals("complete")) {
+                    isSetupComplete = true;
+                }
                 JsonNode assertion = event.path("antithesis_assert");
                 if (isWellFormed(assertion)) {
                     evaluate(assertion, onBroken);
@@ -111,6 +116,11 @@ public final class Assertions {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /// Whether a program has reported `setup_complete`.
+    boolean isSetupComplete() {
+        return isSetupComplete;
     }
 
     private static boolean isWellFormed(JsonNode assertion) {

@@ -33,6 +33,11 @@ public interface Cluster extends AutoCloseable {
         return nodes();
     }
 
+    /// Present once a project that is set up for Antithesis has started.
+    default Optional<TestTemplates> testTemplates() {
+        return Optional.empty();
+    }
+
     /// Those of the nodes to which clients connect.
     default List<NodeId> clientNodes() {
         return nodes();

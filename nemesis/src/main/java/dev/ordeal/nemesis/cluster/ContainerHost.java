@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.system.Lifecycle;
 import dev.ordeal.nemesis.system.Shell;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalInt;
 
 /// What a [NodeHost] offers in addition if it runs nodes [from images][FromImages].
 public interface ContainerHost {
@@ -25,6 +26,12 @@ public interface ContainerHost {
 
     /// Runs a hook in a node, and adds its output to the node's log.
     Shell.Exit run(NodeId node, Lifecycle.Hook hook) throws IOException;
+
+    /// The names in a directory of a container, sorted; empty if it is none.
+    List<String> list(NodeId node, String directory);
+
+    /// The permission bits of a regular file of a container; empty if it is none.
+    OptionalInt modeOf(NodeId node, String file);
 
     /// Adds a sentence to the notes under the verdict.
     void note(String sentence);

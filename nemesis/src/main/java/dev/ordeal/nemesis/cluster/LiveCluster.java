@@ -85,6 +85,7 @@ public final class LiveCluster implements Cluster {
     private Consumer<NodeFailed> onFailure = failure -> {};
 
     private volatile @Nullable ContainerStart containerStart;
+    private volatile @Nullable TestTemplates testTemplates;
     private boolean isExact;
 
     /// The speeds that apply when the load begins; null: they do not change then.
@@ -134,6 +135,11 @@ public final class LiveCluster implements Cluster {
         return nodes.stream()
                 .filter(node -> !containers.is(node, RestartState.Status.COMPLETED))
                 .toList();
+    }
+
+    @Override
+    public Optional<TestTemplates> testTemplates() {
+        return Optional.ofNullable(testTemplates);
     }
 
     @Override
@@ -191,6 +197,12 @@ public final class LiveCluster implements Cluster {
             ContainerStart start = new ContainerStart(spec, system, host, lives, containers);
             containerStart = start;
             start.run();
+            if (system.testTemplates().isPresent()) {
+                TestTemplates templates = new TestTemplates(first, host, watch);
+                templates.awaitSetup(lives.patience(first));
+                templates.discover(system.testTemplates().get());
+                testTemplates = templates;
+            }
             containers.applicationStarted();
         } else {
             reachInOrder(first);
@@ -257,6 +269,9 @@ public final class LiveCluster implements Cluster {
                 spec.services().clientNodes().stream()
                         .filter(node -> serves(node, TestedSystem.SETUP))
                         .toList();
+        if (serving.isEmpty()) {
+            return null;
+        }
         long untilNanos = Long.MAX_VALUE;
         for (int attempt = 0; ; attempt++) {
             if (untilNanos == Long.MAX_VALUE && nodes().stream().anyMatch(lives::isGone)) {

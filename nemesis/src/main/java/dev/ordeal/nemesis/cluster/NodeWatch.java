@@ -56,7 +56,7 @@ final class NodeWatch implements AutoCloseable {
     private final List<Pattern> failures;
     private final List<Pattern> allowed;
     private final Consumer<NodeFailed> listener;
-    private final Assertions assertions;
+    final Assertions assertions;
     private final LogInvariants invariants;
     private final Map<NodeId, Watched> nodes = new ConcurrentHashMap<>();
     private final Consumer<String> onFlood;
@@ -85,7 +85,7 @@ final class NodeWatch implements AutoCloseable {
                 new AssertionFiles(spec.directory(), assertions, reports(Services.CLIENTS));
     }
 
-    private FailureReports reports(String source) {
+    FailureReports reports(String source) {
         return new FailureReports(source, allowed, host::runOutside, listener, onFlood);
     }
 
@@ -121,7 +121,7 @@ final class NodeWatch implements AutoCloseable {
         }
     }
 
-    private void lookAtAll(boolean wholeLog) {
+    void lookAtAll(boolean wholeLog) {
         nodes.values().forEach(node -> node.look(wholeLog));
         ofClients.readNew();
     }

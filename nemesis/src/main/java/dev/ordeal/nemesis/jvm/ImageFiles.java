@@ -46,6 +46,10 @@ final class ImageFiles {
                 }
                 add(node, system.container(node), dataOf(node));
             }
+            Optional<FromImages.Job> clients = system.clientMachine();
+            if (clients.isPresent()) {
+                add(clients.get().machine(), clients.get().container(), null);
+            }
             store.mountIn(List.copyOf(containers.values()));
         } catch (IOException | RuntimeException e) {
             overlays.close();

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.ContainerHost;
@@ -15,14 +16,18 @@ import dev.ordeal.virtual.world.Disk;
 import dev.ordeal.virtual.world.World;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The machines of a cluster that run [images][FromImages]: their volumes, and the jobs that come before nodes. A system without images
@@ -34,6 +39,7 @@ final class ImageMachines implements ContainerHost {
     private final LinuxHost host;
     private final Map<String, Volumes> volumes = new ConcurrentSkipListMap<>();
     private @Nullable ImageFiles files;
+    private Optional<FromImages.Job> clients = Optional.empty();
 
     ImageMachines(ClusterSpec spec, LinuxHost host) {
         this.spec = spec;
@@ -55,6 +61,18 @@ final class ImageMachines implements ContainerHost {
                     .addAll(system.aliases(node));
             addVolumes(node, system.container(node));
         }
+    }
+
+    /// Gives the machine of the test commands its image, if it has one.
+    synchronized Optional<FromImages.Job> prepareClients() {
+        if (clients.isEmpty() && spec.system() instanceof FromImages system) {
+            clients = system.clientMachine();
+            clients.ifPresent(job -> {
+                addVolumes(job.machine(), job.container());
+                emptyTmpfs(job.machine());
+            });
+        }
+        return clients;
     }
 
     void beforeStart(NodeId node) {
@@ -115,8 +133,7 @@ final class ImageMachines implements ContainerHost {
         Shell shell =
                 new SimulatedShell(
                         host.entryPointMachine(name, directory), program -> Variables.inImage());
-        Shell.Job command =
-                new Shell.Job(job.launch().command(), job.launch().environment(), directory);
+        Shell.Job command = new Shell.Job(job.launch().command(), variablesOf(job), directory);
         Optional<Lifecycle> lifecycle = ((FromImages) spec.system()).lifecycle(name);
         RestartPolicy policy = lifecycle.map(Lifecycle::restart).orElse(RestartPolicy.NO);
         Duration backOff = Duration.ZERO;
@@ -152,6 +169,15 @@ final class ImageMachines implements ContainerHost {
             }
             emptyTmpfs(name);
         }
+    }
+
+    /// It may be a job that reports `setup_complete`.
+    private Map<String, String> variablesOf(FromImages.Job job) {
+        Map<String, String> variables = new TreeMap<>(job.launch().environment());
+        if (((FromImages) spec.system()).testTemplates().isPresent()) {
+            variables.putAll(Assertions.variables(LinuxHost.view(job.machine())));
+        }
+        return variables;
     }
 
     /// A restart would hide that.
@@ -197,6 +223,29 @@ final class ImageMachines implements ContainerHost {
     @Override
     public int exitCode(NodeId node) {
         return host.program(node).exitCode();
+    }
+
+    @Override
+    public List<String> list(NodeId node, String directory) {
+        return Machine.outside(() ->
+                resolve(node, directory).map(path -> path.toFile().list()).stream()
+                        .flatMap(Stream::of)
+                        .sorted()
+                        .toList());
+    }
+
+    @Override
+    public OptionalInt modeOf(NodeId node, String file) {
+        return Machine.outside(() -> {
+            Optional<Path> found = resolve(node, file).filter(Files::isRegularFile);
+            return found.isEmpty()
+                    ? OptionalInt.empty()
+                    : OptionalInt.of((int) Files.getAttribute(found.get(), "unix:mode"));
+        });
+    }
+
+    private Optional<Path> resolve(NodeId node, String path) throws IOException {
+        return Objects.requireNonNull(volumesOf(node.name())).resolve(path);
     }
 
     @Override

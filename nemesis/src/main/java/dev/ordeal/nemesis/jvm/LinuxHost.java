@@ -16,6 +16,7 @@ import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.virtual.agent.points.JvmEquipment;
 import dev.ordeal.virtual.kernel.process.UsedFiles;
 import dev.ordeal.virtual.world.Equipment;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -72,12 +73,33 @@ final class LinuxHost extends VirtualHost {
     }
 
     @Override
+    public Shell exec(NodeId node) {
+        return (job, limit) -> {
+            Program container = program(node);
+            if (container.life() != Life.RUNNING) {
+                throw new IOException(node + " does not run");
+            }
+            Shell.Exit exit = shell(node).runLong(job, limit);
+            if (exit.code() != 0 && container.isOver()) {
+                throw new IOException(node + " ended while the command ran in it");
+            }
+            return exit;
+        };
+    }
+
+    @Override
     public Shell clientShell() {
+        Optional<Launch> inImage = images.prepareClients().map(FromImages.Job::launch);
         NodeId clients = new NodeId(Services.CLIENTS);
         Machine machine = linuxMachine(clients, beside(Services.CLIENTS + ".own"));
         Shell shell =
                 new SimulatedShell(
-                        machine, program -> Variables.of(spec.system(), System.getenv(), program));
+                        machine,
+                        program ->
+                                inImage.isPresent()
+                                        ? installation(Launch.of(program))
+                                                .variables(inImage.get().environment())
+                                        : Variables.of(spec.system(), System.getenv(), program));
         return (job, limit) -> shell.run(Assertions.asking(job, view(clients)), limit);
     }
 

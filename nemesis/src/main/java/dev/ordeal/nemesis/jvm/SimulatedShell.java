@@ -17,14 +17,25 @@ import java.util.function.Function;
 record SimulatedShell(Machine machine, Function<String, Map<String, String>> variables)
         implements Shell {
     private static final long POLL_MILLIS = 2;
+    private static final long LONG_POLL_MILLIS = 25;
 
     @Override
     public Exit run(Job job, Duration limit) throws IOException {
         return run(job, limit, program -> {});
     }
 
+    /// For a command that may take minutes. Its end is noticed a little later, which saves CPU.
+    Exit runLong(Job job, Duration limit) throws IOException {
+        return run(job, limit, program -> {}, LONG_POLL_MILLIS);
+    }
+
     /// @param beforeItRuns gets the program
     Exit run(Job job, Duration limit, Consumer<LinuxProgram> beforeItRuns) throws IOException {
+        return run(job, limit, beforeItRuns, POLL_MILLIS);
+    }
+
+    private Exit run(Job job, Duration limit, Consumer<LinuxProgram> beforeItRuns, long pollMillis)
+            throws IOException {
         Map<String, String> environment = new TreeMap<>(variables.apply(job.command().getFirst()));
         environment.putAll(job.environment());
         OutputTail output = new OutputTail();
@@ -37,15 +48,16 @@ record SimulatedShell(Machine machine, Function<String, Map<String, String>> var
                         new LinuxProgram.Printed(output::addLine, errors::addLine));
         beforeItRuns.accept(program);
         program.endInput();
-        int code = awaitEnd(program, limit);
+        int code = awaitEnd(program, limit, pollMillis);
         return new Exit(code, output.toString(), errors.toString());
     }
 
-    private static int awaitEnd(LinuxProgram program, Duration limit) throws IOException {
+    private static int awaitEnd(LinuxProgram program, Duration limit, long pollMillis)
+            throws IOException {
         long deadline = System.nanoTime() + limit.toNanos();
         try {
             while (!program.hasExited() && System.nanoTime() < deadline) {
-                Thread.sleep(POLL_MILLIS);
+                Thread.sleep(pollMillis);
             }
             return program.hasExited() ? program.exitCode() : Exit.TIMED_OUT;
         } catch (InterruptedException e) {

@@ -10,7 +10,9 @@ import dev.ordeal.virtual.kernel.process.RootFs.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// The files of one machine's [Container]: its own layer over the image, and its mounts. To be used outside of the simulation, where files
 /// are real.
 final class Volumes {
+    private static final int MAX_LINKS = 40;
+
     final String machine;
     final Container container;
 
@@ -127,6 +131,37 @@ final class Volumes {
                 .filter(mount -> file.startsWith(mount.source()))
                 .findFirst()
                 .map(mount -> Path.of(mount.target()).resolve(mount.source().relativize(file)));
+    }
+
+    /// The supervisor's path for one of the container, whose links are followed as in the container; empty if they lead in a circle.
+    Optional<Path> resolve(String path) throws IOException {
+        Deque<Path> names = new ArrayDeque<>();
+        Path.of(path).forEach(names::add);
+        Path resolved = Path.of("/");
+        for (int links = 0; !names.isEmpty(); ) {
+            Path next = resolved.resolve(names.removeFirst()).normalize();
+            if (!Files.isSymbolicLink(sourceOf(next))) {
+                resolved = next;
+            } else if (++links > MAX_LINKS) {
+                return Optional.empty();
+            } else {
+                Path target = Files.readSymbolicLink(sourceOf(next));
+                for (int i = target.getNameCount() - 1; i >= 0; i--) {
+                    names.addFirst(target.getName(i));
+                }
+                resolved = target.isAbsolute() ? Path.of("/") : resolved;
+            }
+        }
+        return Optional.of(sourceOf(resolved));
+    }
+
+    private Path sourceOf(Path path) {
+        Mount innermost =
+                mounts.reversed().values().stream()
+                        .filter(mount -> path.startsWith(mount.target()))
+                        .findFirst()
+                        .orElse(new Mount(root, "/", true));
+        return innermost.source().resolve(Path.of(innermost.target()).relativize(path));
     }
 
     /// The supervisor's paths of what both have, and one of them can write.

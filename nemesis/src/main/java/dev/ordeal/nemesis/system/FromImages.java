@@ -44,6 +44,16 @@ public interface FromImages {
         return Optional.empty();
     }
 
+    /// What the machine of the user's test commands has, if not the real file system. The command of its launch does not run.
+    default Optional<Job> clientMachine() {
+        return Optional.empty();
+    }
+
+    /// Present if the system is set up for Antithesis: the names of the [test templates][TestCommand] to use, or none for all.
+    default Optional<List<String>> testTemplates() {
+        return Optional.empty();
+    }
+
     /// The user's files that say how the nodes start.
     List<Path> definitions();
 

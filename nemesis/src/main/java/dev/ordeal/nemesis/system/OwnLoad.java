@@ -48,6 +48,11 @@ public record OwnLoad(
         return new OwnLoad(first, load, last, settle, pace, others);
     }
 
+    /// Whether its commands are those of [test templates][TestCommand].
+    public boolean usesTemplates() {
+        return !load.isEmpty() && load.getFirst().name().equals(TestCommand.ANY);
+    }
+
     /// A kind of operation.
     ///
     /// @param takesValue whether each gets a value that no other operation has

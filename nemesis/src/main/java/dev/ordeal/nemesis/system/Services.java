@@ -30,9 +30,10 @@ public record Services(List<Service> all) {
         return all.stream().flatMap(service -> service.nodes().stream()).sorted().toList();
     }
 
-    /// The nodes to which clients connect, in the order of their names.
+    /// The nodes to which clients connect, in the order of their names. Where none has a port for them, they run test commands in all.
     public List<NodeId> clientNodes() {
-        return nodes().stream().filter(this::takesClients).toList();
+        List<NodeId> called = nodes().stream().filter(this::takesClients).toList();
+        return called.isEmpty() ? nodes() : called;
     }
 
     public boolean takesClients(NodeId node) {

@@ -7,6 +7,11 @@ public interface Shells {
     /// The machine of a node, where `localhost` reaches it.
     Shell shell(NodeId node);
 
+    /// The same for commands that need the node to run, as with `docker exec`. They fail with an `IOException` if it ends under them.
+    default Shell exec(NodeId node) {
+        return shell(node);
+    }
+
     /// A machine that reaches all nodes, and that no fault hits.
     Shell clientShell();
 

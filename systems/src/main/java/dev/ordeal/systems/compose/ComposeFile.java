@@ -38,6 +38,11 @@ public final class ComposeFile {
 
     private final Map<String, ComposeService> services = new LinkedHashMap<>();
     private final ProjectLoader loader;
+    private final Value file;
+
+    /// Those that are started, and the one of the test commands.
+    private final Map<String, ComposeService> used = new LinkedHashMap<>();
+
     private final Map<NodeId, ComposeService> machines = new LinkedHashMap<>();
 
     /// For a service whose `network_mode` names another service, that one.
@@ -55,7 +60,7 @@ public final class ComposeFile {
             Map<String, String> users,
             List<String> without) {
         loader = new ProjectLoader(parser);
-        Value file = loader.load(files, users);
+        file = loader.load(files, users);
         written = file.get("services").map().keySet();
         if (written.isEmpty()) {
             file.get("services").problem("a compose file needs services");
@@ -74,6 +79,7 @@ public final class ComposeFile {
             }
         }
         services.values().removeIf(service -> service.count == 0);
+        used.putAll(services);
         services.values().forEach(this::joinNetwork);
         services.values().forEach(this::link);
         nameMachines();
@@ -182,6 +188,19 @@ public final class ComposeFile {
         return Optional.ofNullable(services.get(name));
     }
 
+    /// Chooses the service of the test commands. As for `docker compose run`, it may be one that is not started.
+    public Optional<ComposeService> useForTests(String name) {
+        if (!written.contains(name)) {
+            return Optional.empty();
+        }
+        ComposeService service =
+                used.computeIfAbsent(name, first -> new ComposeService(name, file));
+        Stream.of("network_mode", "extra_hosts")
+                .filter(key -> service.keys.get(key).exists())
+                .forEach(key -> service.ignored.add(key + " for test commands"));
+        return Optional.of(service);
+    }
+
     /// That of a node, or of the machine of a job.
     public ComposeService serviceOn(NodeId machine) {
         return Objects.requireNonNull(machines.get(machine));
@@ -288,7 +307,7 @@ public final class ComposeFile {
     /// Those that it reads, and those that it gives to services. Of the latter, all values of one name are joined.
     public Map<String, String> variables() {
         Map<String, String> variables = new TreeMap<>(loader.usedVariables);
-        services.values()
+        used.values()
                 .forEach(service ->
                         service.environment.forEach(
                                 (name, value) -> variables.merge(name, value, String::concat)));
@@ -298,7 +317,7 @@ public final class ComposeFile {
     /// A sentence about what the file asks for, and virtual time does not do; empty if that is nothing.
     public Optional<String> notHonoured() {
         Map<String, List<String>> servicesByKey = new LinkedHashMap<>();
-        services.forEach((name, service) ->
+        used.forEach((name, service) ->
                 service.ignored.forEach(key ->
                         servicesByKey.computeIfAbsent(key, first -> new ArrayList<>()).add(name)));
         return servicesByKey.entrySet().stream()

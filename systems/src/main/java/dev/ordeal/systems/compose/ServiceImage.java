@@ -164,6 +164,11 @@ public final class ServiceImage {
         if (command.isEmpty()) {
             throw failure(new IOException("it has no command: give the service one"));
         }
+        return launch(machine, command);
+    }
+
+    /// Another command, with the variables of the service.
+    public Launch launch(String machine, List<String> command) {
         SortedMap<String, String> environment =
                 new TreeMap<>(
                         Map.of(
@@ -176,7 +181,7 @@ public final class ServiceImage {
         if (service.process.tty) {
             environment.put("TERM", "xterm");
         }
-        start.environment().stream()
+        config().start().environment().stream()
                 .map(variable -> variable.split("=", 2))
                 .filter(parts -> parts.length == 2)
                 .forEach(parts -> environment.put(parts[0], parts[1]));

@@ -35,7 +35,10 @@ record ComposeSection(
         List<String> nodes =
                 compose.optionalTexts("nodes")
                         .or(() -> target.map(to -> List.of(to.service())))
-                        .orElseGet(() -> compose.texts("nodes"));
+                        .orElseGet(() ->
+                                Tests.needNoClientPort(description)
+                                        ? List.of()
+                                        : compose.texts("nodes"));
         target.ifPresent(to -> to.requireAmong(nodes));
         for (Path file : files) {
             if (compose.has("file") && !Files.isRegularFile(file)) {

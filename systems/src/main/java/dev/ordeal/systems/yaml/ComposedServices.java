@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The services of a compose file, as virtual time runs them from their images.
@@ -21,9 +23,21 @@ public final class ComposedServices {
     final ComposeFile file;
     private final Map<ComposeService, ServiceImage> images = new LinkedHashMap<>();
 
-    ComposedServices(ComposeSection section) {
+    /// That of `tests.service`.
+    final Optional<ServiceImage> testImage;
+
+    ComposedServices(ComposeSection section, Section description) {
+        if (!section.files().stream().allMatch(Files::isRegularFile)) {
+            section.keys().throwIfAny();
+        }
+        Optional<Section> tests = description.section("tests");
+        Optional<String> testService = tests.flatMap(keys -> keys.optionalText("service"));
         this.section = section;
-        file = read(section.files(), section.without());
+        file =
+                read(
+                        section.files(),
+                        section.without(),
+                        project -> testService.ifPresent(project::useForTests));
         section.writable()
                 .forEach((name, directories) ->
                         file.named(name)
@@ -31,6 +45,19 @@ public final class ComposedServices {
         Images store = new Images(Images.userCache(), section.images(), file.serviceNames());
         file.services()
                 .forEach(service -> images.put(service, new ServiceImage(file, service, store)));
+        testImage =
+                testService
+                        .flatMap(file::useForTests)
+                        .map(service -> new ServiceImage(file, service, store));
+        if (testService.isPresent() && testImage.isEmpty()) {
+            tests.orElseThrow()
+                    .problem(
+                            "service",
+                            "tests.service: there is no service \"%s\"; choose from %s"
+                                    .formatted(
+                                            testService.get(),
+                                            String.join(", ", file.serviceNames())));
+        }
         check(section.keys());
     }
 
@@ -38,6 +65,11 @@ public final class ComposedServices {
     ///
     /// @throws InvalidSystemException with all its problems
     public static ComposeFile read(List<Path> paths, List<String> without) {
+        return read(paths, without, project -> {});
+    }
+
+    private static ComposeFile read(
+            List<Path> paths, List<String> without, Consumer<ComposeFile> readMore) {
         Map<Path, YamlFile> parsed = new LinkedHashMap<>();
         ComposeFile file =
                 new ComposeFile(
@@ -45,6 +77,7 @@ public final class ComposedServices {
                         path -> parsed.computeIfAbsent(path, YamlFile::new),
                         System.getenv(),
                         without);
+        readMore.accept(file);
         List<String> problems =
                 parsed.values().stream().flatMap(yaml -> yaml.problems().stream()).toList();
         if (!problems.isEmpty()) {

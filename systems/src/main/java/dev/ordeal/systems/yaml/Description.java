@@ -61,29 +61,22 @@ final class Description {
 
     /// @throws InvalidSystemException with all problems of the file
     static Description read(Path file) {
-        return Section.read(file, all -> new Description(all, file, null, Map.of()));
+        return Section.read(file, all -> new Description(all, file, false, Map.of()));
     }
 
     Description withSettings(Map<String, String> chosen) {
-        Description other = Section.read(file, keys -> new Description(keys, file, null, chosen));
-        return composed == null ? other : other.fromImages();
+        return Section.read(file, keys -> new Description(keys, file, composed != null, chosen));
     }
 
     /// The same file, which has `compose`, as virtual time reads it.
     Description fromImages() {
         return Section.read(
-                file,
-                keys ->
-                        new Description(
-                                keys,
-                                file,
-                                ComposeSection.read(keys, here),
-                                commands.settings.values()));
+                file, keys -> new Description(keys, file, true, commands.settings.values()));
     }
 
-    /// @param compose null unless its services are to run from their images
+    /// @param isForVirtualTime whether the services of its compose file are to run from their images. Tests in images imply that
     private Description(
-            Section all, Path file, @Nullable ComposeSection compose, Map<String, String> chosen) {
+            Section all, Path file, boolean isForVirtualTime, Map<String, String> chosen) {
         this.file = file;
         this.all = all;
         oneOf("attach", "compose");
@@ -98,7 +91,13 @@ final class Description {
                             + "\"");
         }
         commands = new UserCommands(here, Settings.read(all, chosen));
-        composed = compose == null ? null : new ComposedServices(compose);
+        if (Tests.runInImages(all)) {
+            all.require("compose");
+        }
+        composed =
+                (isForVirtualTime || Tests.runInImages(all)) && all.has("compose")
+                        ? new ComposedServices(ComposeSection.read(all, here), all)
+                        : null;
         List<ServiceDescription> described;
         if (composed != null) {
             ServiceReader reader = new ServiceReader(all, all, "", commands);

@@ -1,29 +1,41 @@
 package dev.ordeal.systems.yaml;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Client;
+import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.nemesis.system.Container;
 import dev.ordeal.nemesis.system.EntryPoint;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.GracefulStop;
+import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Lifecycle;
 import dev.ordeal.nemesis.system.NetworkSettings;
+import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.systems.compose.ComposeService;
 import dev.ordeal.systems.compose.ServiceImage;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// A described system whose services are those of a compose file, in virtual time.
 class ImageSystem extends YamlSystem implements FromImages {
     private final ComposedServices composed;
+    private final @Nullable Tests tests;
+    private final UserCommands commands;
 
     ImageSystem(Description description, ComposedServices composed) {
         super(description);
         this.composed = composed;
+        tests = description.load.tests;
+        commands = description.commands;
     }
 
     private ComposeService serviceOf(NodeId node) {
@@ -33,6 +45,7 @@ class ImageSystem extends YamlSystem implements FromImages {
     @Override
     public void prepareImages(Consumer<String> notes) {
         composed.file.services().forEach(service -> composed.image(service).prepare(notes));
+        composed.testImage.ifPresent(image -> image.prepare(notes));
     }
 
     @Override
@@ -91,6 +104,56 @@ class ImageSystem extends YamlSystem implements FromImages {
             return Optional.of(lifecycle.readyWhen(numbers, lifecycle.healthCheck()));
         }
         return Optional.of(lifecycle.readyWhen(null, null));
+    }
+
+    @Override
+    public Optional<Job> clientMachine() {
+        return composed.testImage.map(image ->
+                new Job(
+                        new NodeId(Services.CLIENTS),
+                        image.launch(Services.CLIENTS, List.of("tests")),
+                        image.container()));
+    }
+
+    @Override
+    public Optional<List<String>> testTemplates() {
+        return Optional.ofNullable(tests).map(present -> present.templates);
+    }
+
+    /// Projects for Antithesis often send assertions to a file of their own, which it overrides too.
+    @Override
+    public Launch launch(Placement node) {
+        Launch launch = super.launch(node);
+        if (testTemplates().isPresent()) {
+            for (var variable : Assertions.variables(node.directory()).entrySet()) {
+                launch = launch.env(variable.getKey(), variable.getValue());
+            }
+        }
+        return launch;
+    }
+
+    /// Antithesis injects no fault before `setup_complete`.
+    @Override
+    public Map<String, Boolean> tolerates() {
+        Map<String, Boolean> tolerates = new LinkedHashMap<>(super.tolerates());
+        testTemplates().ifPresent(names -> tolerates.putIfAbsent(FIRST_START, false));
+        return tolerates;
+    }
+
+    @Override
+    public Client open(Placement node, long process) throws Exception {
+        return hasOnlyTests(node.id())
+                ? new TestClient(Objects.requireNonNull(tests), commands, node)
+                : super.open(node, process);
+    }
+
+    @Override
+    public boolean serves(NodeId node, String operation) {
+        return !hasOnlyTests(node) && super.serves(node, operation);
+    }
+
+    private boolean hasOnlyTests(NodeId node) {
+        return testTemplates().isPresent() && !composed.called().contains(service(node).name());
     }
 
     @Override

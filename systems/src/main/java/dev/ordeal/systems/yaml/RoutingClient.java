@@ -71,7 +71,7 @@ final class RoutingClient implements Client {
                             .convertValue(description.outside.effects(route), List.class));
         }
         Tests tests = description.load.tests;
-        if (tests != null && tests.commands.containsKey(operation.f())) {
+        if (tests != null && tests.isCommand(operation.f())) {
             return new TestClient(tests, description.commands, node).invoke(operation, timeout);
         }
         return coded == null || description.load.operations.call(operation.f()).isPresent()

@@ -60,6 +60,7 @@ public final class Section {
             tests.first: [python3, prepare.py]
             tests.load: [pytest, -q]
             tests.last: [python3, audit.py]
+            tests.antithesis: all
             tests.environment: {URL: "http://{address:client}"}
             docker: {packages: [nodejs, redis-server]}
             docker.packages: [nodejs, redis-server]
@@ -186,6 +187,11 @@ public final class Section {
     public void problem(String key, String what) {
         NodeTuple tuple = content.get(key);
         file.add(tuple == null ? node : tuple.getValueNode(), path(key), what);
+    }
+
+    /// For a problem after which the rest cannot be read.
+    void throwIfAny() {
+        file.throwIfAny();
     }
 
     /// Adds a problem if the key is there.

@@ -46,7 +46,10 @@ final class ServiceReader {
         List<Port> typed =
                 !name.isEmpty() && service.isList("ports")
                         ? unnamedPorts()
-                        : ports(name.isEmpty() && target.isEmpty());
+                        : ports(
+                                name.isEmpty()
+                                        && target.isEmpty()
+                                        && !Tests.needNoClientPort(file));
         ports = target.map(to -> to.addTo(typed)).orElse(typed);
         // Where the client port is missing, that is the mistake, and not each use of it.
         Stream<String> required = name.isEmpty() ? Stream.of(TestedSystem.CLIENT) : Stream.empty();

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
+import dev.ordeal.nemesis.system.TestCommand;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,12 +30,20 @@ record TestClient(Tests tests, UserCommands commands, Placement node) implements
 
     @Override
     public Completion invoke(Operation operation, Duration timeout) throws IOException {
+        String value = Objects.toString(operation.argument(), operation.f());
+        if (tests.templates != null) {
+            List<String> program = List.of(TestCommand.DIRECTORY + "/" + operation.f());
+            return completion(
+                    operation,
+                    value,
+                    program,
+                    commands.inContainer(node.id(), program, tests.timeout));
+        }
         Placement seen = commands.seen(node);
         List<String> command =
                 Objects.requireNonNull(tests.commands.get(operation.f())).stream()
                         .map(word -> word.fill(seen))
                         .toList();
-        String value = Objects.toString(operation.argument(), operation.f());
         Map<String, String> environment =
                 new TreeMap<>(
                         Map.of(
@@ -43,7 +52,13 @@ record TestClient(Tests tests, UserCommands commands, Placement node) implements
                                 "ORDEAL_VALUE",
                                 value));
         tests.environment.forEach((name, template) -> environment.put(name, template.fill(seen)));
-        Shell.Exit exit = commands.asClient(command, environment, tests.timeout);
+        return completion(
+                operation, value, command, commands.asClient(command, environment, tests.timeout));
+    }
+
+    private Completion completion(
+            Operation operation, String value, List<String> command, Shell.Exit exit)
+            throws IOException {
         boolean timedOut = exit.code() == Shell.Exit.TIMED_OUT;
         String end =
                 timedOut

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the commands of a description, in its directory: on the machines of the cluster, or on this one until there is a cluster.
@@ -39,6 +40,12 @@ final class UserCommands {
         Shells cluster = shells;
         Shell shell = cluster == null ? LocalShell.PLAIN : cluster.shell(node);
         return shell.run(new Shell.Job(command, Map.of(), here), limit);
+    }
+
+    Shell.Exit inContainer(NodeId node, List<String> command, Duration limit) throws IOException {
+        return Objects.requireNonNull(shells)
+                .exec(node)
+                .run(new Shell.Job(command, Map.of(), here), limit);
     }
 
     Shell.Exit asClient(List<String> command, Map<String, String> environment, Duration limit)

@@ -59,6 +59,31 @@ final class DescriptionTest {
     }
 
     @Test
+    void testsInImagesNeedAComposeFileAndOneOfItsServices() throws IOException {
+        Files.writeString(folder.resolve("compose.yaml"), "services: {web: {image: app}}");
+        String compose = "compose: {file: compose.yaml}\n";
+        assertThat(problems(GOOD + "tests: {service: web, load: [pytest]}"))
+                .singleElement()
+                .asString()
+                .contains("compose is missing");
+        assertThat(
+                        problems(
+                                compose
+                                        + "http: {to: 'web:80'}\ntests: {service: wbe, load: [pytest]}"))
+                .singleElement()
+                .asString()
+                .contains("ordeal.yaml:3: tests.service: there is no service \"wbe\"");
+        assertThat(problems(compose + "tests: {antithesis: all, load: [pytest]}"))
+                .singleElement()
+                .asString()
+                .contains("leave out tests.load");
+        assertThat(problems("compose: {file: none.yaml}\ntests: {antithesis: all}"))
+                .singleElement()
+                .asString()
+                .contains("there is no file");
+    }
+
+    @Test
     void aSystemIsFoundByTheNameOfItsFile() throws IOException {
         Files.writeString(folder.resolve("server.sh"), "");
         TestedSystem system = Systems.named(file(GOOD).toString()).orElseThrow();

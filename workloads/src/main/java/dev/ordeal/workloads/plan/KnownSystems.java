@@ -3,6 +3,7 @@ package dev.ordeal.workloads.plan;
 import dev.ordeal.nemesis.jvm.ProcessLocal;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Attached;
+import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.File;
@@ -45,7 +46,7 @@ final class KnownSystems {
         }
         Optional<TestedSystem> found = Systems.named(file);
         // These depend on other files, too.
-        found.filter(system -> !(system instanceof Attached))
+        found.filter(system -> !(system instanceof Attached || system instanceof FromImages))
                 .ifPresent(system -> LAST.get().set(new Described(file, text, system)));
         return found;
     }

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.FinalChecks;
+import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.RepeatedRequests;
@@ -229,6 +230,10 @@ public record RunSpec(
         require(
                 cluster == ClusterKind.VIRTUAL || CallsOutside.of(known).isEmpty(),
                 OutsideServices.NEEDS_VIRTUAL);
+        require(
+                cluster == ClusterKind.VIRTUAL || !(known instanceof FromImages),
+                known.name()
+                        + " runs its tests in images, which only virtual time does: use --cluster virtual");
         require(
                 known instanceof Attached == (cluster == ClusterKind.ATTACH),
                 known instanceof Attached

@@ -72,7 +72,8 @@ final class Clients implements AutoCloseable {
         this.scheduler = cluster.scheduler();
         this.recorder = recorder;
         this.retries = new Retries(cluster, recorder, spec.timeout());
-        this.nodes = cluster.clientNodes();
+        boolean usesTemplates = spec.workload().own().filter(OwnLoad::usesTemplates).isPresent();
+        this.nodes = usesTemplates ? cluster.nodes() : cluster.clientNodes();
         this.cluster = cluster;
         this.mostOpen =
                 spec.workload()
@@ -85,6 +86,10 @@ final class Clients implements AutoCloseable {
                 spec.workload().own().isPresent()
                         ? Math.max(spec.clients(), nodes.size())
                         : spec.clients();
+        if (usesTemplates) {
+            // Any container may have all the drivers, and as many anytime commands.
+            count = 2 * mostOpen * nodes.size();
+        }
         for (int slot = 0; slot < count; slot++) {
             NodeId node = nodes.get(slot % nodes.size());
             slots.add(new ClientSlot(slot, count, node, it -> cluster.connect(node, it)));
@@ -272,6 +277,13 @@ final class Clients implements AutoCloseable {
         for (Call call : calls) {
             end(call, new Completion.Unknown("no answer when the run moved on"));
         }
+    }
+
+    void giveUp(ClientSlot slot, String why) {
+        open.stream()
+                .filter(call -> call.slot.equals(slot))
+                .findFirst()
+                .ifPresent(call -> end(call, new Completion.Unknown(why)));
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.ordeal.nemesis.cluster.StartPatience;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunPlan;
@@ -99,6 +100,10 @@ public final class Runner {
 
     private RunPhase phase = RunPhase.START;
     private long loadEndsNanos;
+
+    /// Null unless the load is that of test templates, and the cluster has started.
+    private @Nullable TemplateLoad templates;
+
     private @Nullable Duration loadTimeout;
 
     /// The number of planned operations that were due, and of those for which no client was free.
@@ -312,6 +317,13 @@ public final class Runner {
 
     /// Carries out the opening operation of each key, if the workload has one.
     private CompletableFuture<Void> open() {
+        if (workload.own().filter(OwnLoad::usesTemplates).isPresent()) {
+            templates =
+                    new TemplateLoad(
+                            spec, cluster.testTemplates().orElseThrow(), clients, recorder);
+            return until(startPatience(), templates::advanceFirst)
+                    .thenAccept(opened -> requireAnswer(opened, "the first command"));
+        }
         UntilAnswered openings = new UntilAnswered(workload, clients);
         for (int key = 1; key <= spec.keys(); key++) {
             int client = key - 1;
@@ -444,6 +456,10 @@ public final class Runner {
                 return;
             }
             arrived++;
+            if (templates != null) {
+                templates.arrive(arrival.operation());
+                continue;
+            }
             Optional<ClientSlot> free = clients.free(arrival.slot(), arrival.operation());
             if (free.isPresent()) {
                 clients.begin(free.get(), arrival.operation(), arrival.retries(), done -> {});
@@ -474,6 +490,11 @@ public final class Runner {
     ///
     /// @param readsFirstNanos for how long a key is changed only after it was read
     private CompletableFuture<Boolean> demand(LongPredicate isOver, long readsFirstNanos) {
+        if (templates != null) {
+            return phase == RunPhase.START
+                    ? completedFuture(true)
+                    : until(isOver, templates::advanceDrivers);
+        }
         long began = scheduler.nanos();
         LongPredicate round =
                 workload.own().isPresent()
@@ -494,7 +515,10 @@ public final class Runner {
 
     private CompletableFuture<Void> finalPhase() {
         enter(RunPhase.FINAL);
-        return until(patience(healingNanos()), finalReads()::advance).thenRun(clients::giveUp);
+        return until(
+                        patience(healingNanos()),
+                        templates == null ? finalReads()::advance : templates::advanceLast)
+                .thenRun(clients::giveUp);
     }
 
     /// Gives an application time for its queued work.

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Moment;
@@ -330,12 +331,24 @@ final class Strikes {
                         : leader(strike, scheduler.nanos() + LEADER_BOUND);
         return target.thenCompose(leader -> {
             RandomGenerator random = new SplittableRandom(strike.choice());
-            Optional<Course> course = strike.fault().aim(cluster.targets(), leader, random);
+            Optional<Course> course = strike.fault().aim(targets(strike), leader, random);
             boolean lacksLeader = leader.isEmpty() && strike.fault().aimsAtTheLeader();
             String why =
                     lacksLeader ? "there is no leader" : "the cluster has too few nodes for it";
             return course.map(it -> inject(strike, it)).orElseGet(() -> skip(strike, why));
         });
+    }
+
+    private List<NodeId> targets(Strike strike) {
+        return cluster.targets().stream()
+                .filter(node -> strike.fault() instanceof AtService || !isSpared(node, strike))
+                .toList();
+    }
+
+    private boolean isSpared(NodeId node, Strike strike) {
+        return cluster.testTemplates()
+                .filter(templates -> templates.sparedBy(strike.fault()).contains(node))
+                .isPresent();
     }
 
     private CompletableFuture<Long> skip(Strike strike, String why) {
@@ -344,6 +357,9 @@ final class Strikes {
     }
 
     private CompletableFuture<Long> inject(Strike strike, Course course) {
+        if (course.touched().stream().anyMatch(node -> isSpared(node, strike))) {
+            return skip(strike, "it would hit the container of the test drivers");
+        }
         long began = scheduler.nanos();
         made.add(strike.resolved(began - startedNanos, course));
         inForce.put(strike.id(), strike.fault().text());

@@ -51,6 +51,9 @@ public record DescribedWorkload(String name, @Nullable OwnLoad load, int keyCoun
 
     @Override
     public List<String> checks() {
+        if (load != null && load.usesTemplates()) {
+            return List.of("test commands"); // Their own last command tests the recovery.
+        }
         return areCommands()
                 ? List.of("test commands", "progress of operations")
                 : List.of("progress of operations");
