@@ -95,11 +95,11 @@ start() {
   esac
   # A run in virtual time happens in another JVM. This one only plans it and judges a short history, which the second compiler never repays.
   case "$* " in
-    'explore '* | 'retest '* | 'bisect '* | 'bench explore '* | 'bench virtual '* | 'run '*--cluster[\ =]virtual\ * | 'run '*--cluster[\ =]*jvm\ *)
+    'try '* | 'explore '* | 'retest '* | 'bisect '* | 'bench explore '* | 'bench virtual '* | 'run '*--cluster[\ =]virtual\ * | 'run '*--cluster[\ =]*jvm\ *)
       tuning='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ;;
   esac
   case "$* " in
-    'explore '* | 'retest '* | 'bisect '* | 'bench explore '* | 'bench virtual '* | 'run '*) if [ -s "$classes.runs" ]; then classes=$classes.runs; fi ;;
+    'try '* | 'explore '* | 'retest '* | 'bisect '* | 'bench explore '* | 'bench virtual '* | 'run '*) if [ -s "$classes.runs" ]; then classes=$classes.runs; fi ;;
   esac
   # Huge pages, where Linux gives them to whoever asks.
   { read -r pages < /sys/kernel/mm/transparent_hugepage/enabled; } 2> /dev/null || pages='[never]'

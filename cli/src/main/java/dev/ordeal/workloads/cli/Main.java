@@ -26,6 +26,7 @@ import dev.ordeal.workloads.cli.run.ReplayCommand;
 import dev.ordeal.workloads.cli.run.RetestCommand;
 import dev.ordeal.workloads.cli.run.RunCommand;
 import dev.ordeal.workloads.cli.run.ShrinkCommand;
+import dev.ordeal.workloads.cli.run.TryCommand;
 import dev.ordeal.workloads.cli.terminal.BinaryOutput;
 import dev.ordeal.workloads.cli.terminal.CommandSource;
 import dev.ordeal.workloads.cli.terminal.Durations;
@@ -73,6 +74,7 @@ public final class Main implements BinaryOutput {
     /// In the order in which the help lists them, before the commands of other jars.
     private static final Class<?>[] COMMANDS = {
         InitCommand.class,
+        TryCommand.class,
         RunCommand.class,
         ExploreCommand.class,
         MergeCommand.class,
@@ -96,7 +98,7 @@ public final class Main implements BinaryOutput {
 
     /// What somebody needs in the first week.
     private static final List<String> FIRST =
-            List.of("init", "run", "explore", "check", "replay", "shrink", "doctor");
+            List.of("init", "try", "run", "explore", "check", "replay", "shrink", "doctor");
 
     static {
         // Picocli sorts options, and numbers its completion script, in the user's language.
@@ -109,6 +111,7 @@ public final class Main implements BinaryOutput {
     private static Optional<Object> alone(String name) {
         return switch (name) {
             case "check" -> Optional.of(CheckCommand.class);
+            case "try" -> Optional.of(TryCommand.class);
             case "run" -> Optional.of(RunCommand.class);
             case "explore" -> Optional.of(ExploreCommand.class);
             case "keep" -> Optional.of(KeepCommand.class);

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.nemesis.client.Transcript;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -23,4 +24,7 @@ public interface ClientSessions {
 
     /// Each request has the whole timeout, so an operation may take this many timeouts before its client counts as hanging.
     int maxTimeouts();
+
+    /// Lets all clients write what they send and receive, and send no request twice. Called before [#beginRun].
+    void transcribeTo(Transcript transcript);
 }

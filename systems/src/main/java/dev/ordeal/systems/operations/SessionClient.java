@@ -43,6 +43,9 @@ final class SessionClient {
         variables.put(Variables.CLIENT, session.client);
         sessions.addValues(operation, variables);
         session.values.forEach(variables::put);
+        if (sessions.log != null && call instanceof SqlCall statements) {
+            sessions.log.add(statements, variables);
+        }
         return failure.or(() ->
                 needed.stream()
                         .filter(name -> !variables.knows(name))

@@ -1,6 +1,7 @@
 package dev.ordeal.systems.operations;
 
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.Transcript;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,9 @@ public final class Sessions {
     final SessionRules rules;
     final Consumer<Map<String, @Nullable Object>> onFlow;
 
+    /// Null unless the description is being debugged.
+    final @Nullable RequestLog log;
+
     /// That of `setup`, whose values are for all clients.
     final Session setup = new Session(0);
 
@@ -21,7 +25,11 @@ public final class Sessions {
 
     /// See [dev.ordeal.nemesis.system.ClientSessions#beginRun].
     public Sessions(
-            SessionRules rules, int clients, Consumer<Map<String, @Nullable Object>> onFlow) {
+            SessionRules rules,
+            int clients,
+            Consumer<Map<String, @Nullable Object>> onFlow,
+            @Nullable Transcript transcript) {
+        this.log = transcript == null ? null : new RequestLog(transcript);
         this.rules = rules;
         this.clients = clients;
         this.onFlow = onFlow;

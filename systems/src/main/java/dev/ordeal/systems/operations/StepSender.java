@@ -23,6 +23,15 @@ record StepSender(
         HttpSession.Request request =
                 sessions.rules.sendsCookies() ? session.cookies.addTo(plain) : plain;
         Supplier<Reply> pending = begin(http, step, request);
+        if (sessions.log != null) {
+            Reply reply = pending.get();
+            sessions.log.add(
+                    step,
+                    request,
+                    reply,
+                    name -> isLogin || sessions.rules.sessionValues().contains(name));
+            return List.of(reply);
+        }
         if (copy == Twice.Copy.AT_ONCE) {
             try (HttpSession other = http.another()) {
                 Supplier<Reply> second = begin(other, step, request);

@@ -100,6 +100,10 @@ public final class Variables {
         return values.containsKey(name);
     }
 
+    @Nullable Object get(String name) {
+        return values.get(name);
+    }
+
     boolean has(String name) {
         return values.get(name) != null;
     }

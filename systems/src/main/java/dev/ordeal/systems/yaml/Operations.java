@@ -136,7 +136,11 @@ final class Operations {
         return variable.equals(Variables.CLIENT) || sessions.sessionValues().contains(variable);
     }
 
-    Optional<SessionRules> sessionRules() {
+    boolean needsSessions() {
+        return sessions.isNeededBy(byName);
+    }
+
+    SessionRules sessionRules() {
         return sessions.rules(byName);
     }
 

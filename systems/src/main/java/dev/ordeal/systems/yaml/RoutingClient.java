@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.Transcript;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.operations.DescribedClient;
@@ -23,6 +25,7 @@ final class RoutingClient implements Client {
     private final Placement node;
     private final DescribedClient described;
     private final AtomicLong turnedAway;
+    private final @Nullable Transcript transcript;
 
     /// That of `client` or `client_of`; null: there is none.
     final @Nullable Client coded;
@@ -32,11 +35,13 @@ final class RoutingClient implements Client {
             Placement node,
             long process,
             @Nullable Sessions sessions,
+            @Nullable Transcript transcript,
             @Nullable Client coded,
             AtomicLong turnedAway) {
         this.turnedAway = turnedAway;
         this.description = description;
         this.node = node;
+        this.transcript = transcript;
         this.coded = coded;
         described =
                 new DescribedClient(
@@ -53,17 +58,38 @@ final class RoutingClient implements Client {
     ///
     /// @throws IOException if it has not succeeded
     void setUp(Operation operation) throws Exception {
-        switch (described.invoke(operation, SETUP_WAIT)) {
-            case Completion.Failed(String why) -> throw new IOException(operation.f() + ": " + why);
-            case Completion.Unknown(String why) ->
-                    throw new IOException(operation.f() + ": " + why);
-            case Completion.Ok done -> {}
-            case Completion.Refused doneBefore -> {}
+        Completion completion = transcribed(operation, SETUP_WAIT, described);
+        String failure =
+                switch (completion) {
+                    case Completion.Failed(String why) -> why;
+                    case Completion.Unknown(String why) -> why;
+                    case Completion.Ok done -> null;
+                    case Completion.Refused doneBefore -> null;
+                };
+        if (failure == null) {
+            return;
         }
+        // A run repeats it until the start timeout. Somebody who debugs it should not wait for
+        // that.
+        if (transcript != null && !Transcript.mayBeStarting(completion)) {
+            throw new ClusterException("the other operations need " + operation.f());
+        }
+        throw new IOException(operation.f() + ": " + failure);
     }
 
     @Override
     public Completion invoke(Operation operation, Duration timeout) throws Exception {
+        return transcribed(operation, timeout, this::route);
+    }
+
+    private Completion transcribed(Operation operation, Duration timeout, Client client)
+            throws Exception {
+        return transcript == null
+                ? client.invoke(operation, timeout)
+                : transcript.record(operation, timeout, client);
+    }
+
+    private Completion route(Operation operation, Duration timeout) throws Exception {
         String route = description.checks.routesByRead.get(operation.f());
         if (route != null) {
             return Completion.saw(

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -138,31 +137,28 @@ final class SessionReader {
                 new StepReader(own, preparesSession));
     }
 
-    /// Empty if clients keep nothing, and every operation is a single call.
-    Optional<SessionRules> rules(Map<String, DescribedOperation> operations) {
-        boolean isNeeded =
-                sendsCookies
-                        || !logins.isEmpty()
-                        || operations.values().stream()
-                                .flatMap(operation ->
-                                        Stream.of(operation.call(), operation.ifAbsent()))
-                                .anyMatch(call ->
-                                        call instanceof Flow
-                                                || (call != null
-                                                        && call.variables()
-                                                                .contains(Variables.CLIENT)));
+    /// False if clients keep nothing, and every operation is a single call.
+    boolean isNeededBy(Map<String, DescribedOperation> operations) {
+        return sendsCookies
+                || !logins.isEmpty()
+                || operations.values().stream()
+                        .flatMap(operation -> Stream.of(operation.call(), operation.ifAbsent()))
+                        .anyMatch(call ->
+                                call instanceof Flow
+                                        || (call != null
+                                                && call.variables().contains(Variables.CLIENT)));
+    }
+
+    SessionRules rules(Map<String, DescribedOperation> operations) {
         Map<String, Flow> flows = new LinkedHashMap<>();
         logins.forEach(name ->
                 flows.put(name, Flow.of(Objects.requireNonNull(operations.get(name)).call())));
-        return isNeeded
-                ? Optional.of(
-                        new SessionRules(
-                                flows,
-                                keptBy(logins),
-                                logins.isEmpty() ? List.of() : expired,
-                                sendsCookies,
-                                starts))
-                : Optional.empty();
+        return new SessionRules(
+                flows,
+                keptBy(logins),
+                logins.isEmpty() ? List.of() : expired,
+                sendsCookies,
+                starts);
     }
 
     private static List<String> before(String name, List<String> operations) {

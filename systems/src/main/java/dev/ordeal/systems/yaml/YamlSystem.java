@@ -3,6 +3,7 @@ package dev.ordeal.systems.yaml;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.Transcript;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.jvm.ProgramWithStreams;
 import dev.ordeal.nemesis.jvm.Variables;
@@ -71,6 +72,7 @@ class YamlSystem extends DescribedSystem
     private final List<Operation> keyCreations = new ArrayList<>();
 
     private boolean isSetUp;
+    private @Nullable Transcript transcript;
 
     YamlSystem(Description description) {
         super(description.name, "", description.nodes, List.of());
@@ -322,7 +324,7 @@ class YamlSystem extends DescribedSystem
     @Override
     public Client open(Placement node, long process) throws Exception {
         return new RoutingClient(
-                description, node, process, sessions, coded(node, process), turnedAway);
+                description, node, process, sessions, transcript, coded(node, process), turnedAway);
     }
 
     @Override
@@ -343,12 +345,15 @@ class YamlSystem extends DescribedSystem
 
     private @Nullable Sessions newSessions(
             int clients, Consumer<Map<String, @Nullable Object>> onFlow) {
-        return description
-                .load
-                .operations
-                .sessionRules()
-                .map(rules -> new Sessions(rules, clients, onFlow))
-                .orElse(null);
+        Operations operations = description.load.operations;
+        return operations.needsSessions() || transcript != null
+                ? new Sessions(operations.sessionRules(), clients, onFlow, transcript)
+                : null;
+    }
+
+    @Override
+    public void transcribeTo(Transcript other) {
+        transcript = other;
     }
 
     @Override

@@ -80,6 +80,10 @@ final class InsideRun {
             if (scenario.timing() != null) {
                 nodes.use(scenario.timing());
             }
+            if (TrialRun.isAsked()) {
+                TrialRun.runInside(scenario, nodes, loop);
+                return;
+            }
             Runner runner = Session.runner(scenario, nodes, history, 0);
             NodeVisit.planIfAsked(nodes, loop);
             var unused = loop.after(0, () -> tellProgress(loop, runner, nodes));

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The workloads `operations` and `tests`, which draw from what the description of a system names.
@@ -86,6 +87,15 @@ public record DescribedWorkload(String name, @Nullable OwnLoad load, int keyCoun
     @Override
     public List<Operation> finalReads(String key) {
         return once(own().orElseThrow().last(), key);
+    }
+
+    /// One operation of each kind of the load, in the order of the description.
+    public List<Operation> oneOfEachKind(String key) {
+        List<OwnLoad.Kind> kinds = own().orElseThrow().load();
+        RandomGenerator random = new SplittableRandom(1);
+        return IntStream.range(0, kinds.size())
+                .mapToObj(i -> operation(kinds.get(i), key, Integer.toString(i + 1), random))
+                .toList();
     }
 
     private List<Operation> once(List<OwnLoad.Kind> kinds, String key) {

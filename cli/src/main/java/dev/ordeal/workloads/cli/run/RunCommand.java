@@ -365,15 +365,23 @@ public final class RunCommand extends OrdealCommand {
         return WrongArgument.ifRefused(() -> LiveClusters.requireFaults(scenario, cluster));
     }
 
-    private ClusterKind cluster(String systemName, TestedSystem tested) {
-        boolean typed = commandLine().getParseResult().hasMatchedOption("--cluster");
-        if ((!typed || cluster.equals(Clusters.AUTO)) && !CallsOutside.of(tested).isEmpty()) {
+    static ClusterKind defaultCluster(TestedSystem tested) {
+        if (!CallsOutside.of(tested).isEmpty()) {
             return ClusterKind.VIRTUAL;
         }
-        if (tested instanceof Attached && !typed) {
+        if (tested instanceof Attached) {
             return ClusterKind.ATTACH;
         }
-        if (!typed && tested.services(tested.usualNodes()).areNamed()) {
+        return tested.services(tested.usualNodes()).areNamed()
+                ? ClusterKind.VIRTUAL
+                : RunDefaults.CLUSTER;
+    }
+
+    private ClusterKind cluster(String systemName, TestedSystem tested) {
+        if (!commandLine().getParseResult().hasMatchedOption("--cluster")) {
+            return defaultCluster(tested);
+        }
+        if (cluster.equals(Clusters.AUTO) && !CallsOutside.of(tested).isEmpty()) {
             return ClusterKind.VIRTUAL;
         }
         if (!cluster.equals(Clusters.AUTO)) {

@@ -1,0 +1,111 @@
+package dev.ordeal.nemesis.client;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.checker.history.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// What clients send and receive for operations that run one at a time, for somebody who debugs a description.
+public final class Transcript {
+    /// Errors that the application or the client has decided on. The others may come from a service that is still starting.
+    private static final Pattern LASTING_ERROR =
+            Pattern.compile("HTTP (?!50[234])\\d{3}|SQLSTATE|exit code|not sent");
+
+    /// One operation.
+    ///
+    /// @param lines the requests, the responses, and at last the outcome
+    /// @param isAnswered whether it was done or refused
+    public record Entry(String name, String heading, List<String> lines, boolean isAnswered) {}
+
+    private final ObjectMapper json = new ObjectMapper();
+    private final List<Entry> entries = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
+    private final Set<String> secrets = new TreeSet<>();
+
+    /// Whether an operation may succeed once the services have started.
+    public static boolean mayBeStarting(Completion completion) {
+        return switch (completion) {
+            case Completion.Ok done -> false;
+            case Completion.Refused refused -> false;
+            case Completion.Failed(String why) -> !LASTING_ERROR.matcher(why).find();
+            case Completion.Unknown(String why) -> !LASTING_ERROR.matcher(why).find();
+        };
+    }
+
+    /// Runs an operation and makes its entry, which replaces that of a failed attempt at the same operation.
+    public Completion record(Operation operation, Duration timeout, Client client)
+            throws Exception {
+        Completion completion;
+        try {
+            completion = client.invoke(operation, timeout);
+        } catch (Exception e) {
+            end(
+                    operation,
+                    new Completion.Unknown(
+                            Objects.requireNonNullElse(e.getMessage(), e.toString())));
+            throw e;
+        }
+        end(operation, completion);
+        return completion;
+    }
+
+    public synchronized void add(String line) {
+        lines.add(line);
+    }
+
+    public void addValue(String label, @Nullable Object value) {
+        add(label + " = " + json.valueToTree(value));
+    }
+
+    public synchronized void addSecret(String secret) {
+        secrets.add(secret);
+    }
+
+    private synchronized void end(Operation operation, Completion completion) {
+        String heading =
+                operation.f()
+                        + (operation.key() == null ? "" : " " + operation.key())
+                        + (operation.argument() == null
+                                ? ""
+                                : " " + json.valueToTree(operation.argument()));
+        if (!entries.isEmpty()
+                && !entries.getLast().isAnswered
+                && entries.getLast().heading.equals(heading)) {
+            entries.removeLast();
+        }
+        lines.add(
+                switch (completion) {
+                    case Completion.Ok done ->
+                            done.seen() instanceof Result.Value(var value)
+                                    ? "done: " + json.valueToTree(value)
+                                    : "done";
+                    case Completion.Refused refused -> "refused";
+                    case Completion.Failed(String why) -> "NOT DONE: " + why;
+                    case Completion.Unknown(String why) -> "UNKNOWN: " + why;
+                });
+        entries.add(
+                new Entry(
+                        operation.f(),
+                        heading,
+                        List.copyOf(lines),
+                        completion instanceof Completion.Ok
+                                || completion instanceof Completion.Refused));
+        lines.clear();
+    }
+
+    public synchronized List<Entry> entries() {
+        return List.copyOf(entries);
+    }
+
+    /// The tokens and cookies that the entries contain, the longest first, since one may be part of another.
+    public synchronized List<String> secrets() {
+        return secrets.stream().sorted(Comparator.comparingInt(String::length).reversed()).toList();
+    }
+}

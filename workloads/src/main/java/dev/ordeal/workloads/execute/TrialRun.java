@@ -1,0 +1,91 @@
+package dev.ordeal.workloads.execute;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.jvm.LinuxCluster;
+import dev.ordeal.results.record.Folders;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.Trial;
+import dev.ordeal.workloads.session.LiveClusters;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/// Carries out a [Trial] in real or in virtual time. It leaves no record, only the directories of the nodes.
+public final class TrialRun {
+    /// The system property that makes the run of a [SimulatedJvm] a trial.
+    private static final String PROPERTY = "ordeal.trial";
+
+    private static final String REPORT = "trial.json";
+
+    private TrialRun() {}
+
+    /// Runs the trial of a plan's workload.
+    ///
+    /// @param nodes the directory for the nodes, which is emptied first
+    public static Trial.Report run(
+            Scenario plan, Path nodes, Consumer<String> notes, Cancellation cancellation)
+            throws IOException {
+        Folders.delete(nodes);
+        Files.createDirectories(Objects.requireNonNull(nodes.toAbsolutePath().getParent()));
+        ClusterSpec spec = LiveClusters.spec(plan, nodes.toAbsolutePath()).withNotes(notes);
+        if (plan.spec().cluster().isVirtual()) {
+            return inVirtualTime(plan, spec, nodes, cancellation);
+        }
+        EventLoop loop = new EventLoop();
+        Runnable interrupt =
+                () -> {
+                    throw new ClusterException("interrupted");
+                };
+        Cancellation.Registration stop = cancellation.onCancel(() -> loop.after(0, interrupt));
+        try (stop;
+                Cluster cluster = LiveClusters.create(plan.spec().cluster(), spec, loop)) {
+            return new Trial(plan, cluster, loop).run();
+        }
+    }
+
+    private static Trial.Report inVirtualTime(
+            Scenario plan, ClusterSpec spec, Path nodes, Cancellation cancellation)
+            throws IOException {
+        if (plan.spec().cluster() != ClusterKind.JVM) {
+            LinuxCluster.requireMachine();
+        }
+        List<String> options = new ArrayList<>(LiveClusters.options(plan.spec().cluster(), spec));
+        options.add("-D" + PROPERTY + "=true");
+        SimulatedJvm jvm = SimulatedJvm.start(options);
+        Cancellation.Registration stop = cancellation.onCancel(jvm::kill);
+        try (jvm;
+                stop) {
+            var unused = jvm.attempt(plan);
+            Folders.move(jvm.lastTry().nodes(), nodes);
+            Trial.Report report =
+                    new ObjectMapper()
+                            .readValue(
+                                    jvm.lastTry().path().resolve(REPORT).toFile(),
+                                    Trial.Report.class);
+            return new Trial.Report(
+                    report.entries(),
+                    report.secrets(),
+                    report.failure().replace(jvm.lastTry().nodes().toString(), nodes.toString()));
+        }
+    }
+
+    static boolean isAsked() {
+        return System.getProperty(PROPERTY) != null;
+    }
+
+    /// The part that [InsideRun] runs.
+    static void runInside(Scenario plan, Cluster cluster, EventLoop loop) throws IOException {
+        Files.write(
+                InsideRun.FOLDER.resolve(REPORT),
+                new ObjectMapper().writeValueAsBytes(new Trial(plan, cluster, loop).run()));
+    }
+}
