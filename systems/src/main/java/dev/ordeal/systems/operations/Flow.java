@@ -13,10 +13,11 @@ public record Flow(List<Step> steps) implements Call {
 
     /// One request of a flow.
     ///
+    /// @param keep by name; under [#RESULT], a result that no JSON pointer selects
     /// @param changes whether the request may change something
     public record Step(HttpCall call, Map<String, Keep> keep, boolean changes, Twice twice) {
         boolean selectsResult() {
-            return !call.reading().result().isEmpty();
+            return !call.reading().result().isEmpty() || keep.containsKey(RESULT);
         }
     }
 

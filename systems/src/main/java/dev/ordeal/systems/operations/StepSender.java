@@ -103,6 +103,10 @@ record StepSender(
                 }
             }
         }
+        Object result = kept.remove(Flow.RESULT);
+        if (result != null && outcome instanceof Completion.Ok) {
+            outcome = Completion.saw(result);
+        }
         return new Reply(outcome, response, kept, false);
     }
 

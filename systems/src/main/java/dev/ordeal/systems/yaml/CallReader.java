@@ -208,7 +208,8 @@ record CallReader(
     }
 
     private static HttpCall.Reading reading(Section operation) {
-        String result = operation.optionalText("result").orElse("");
+        String result =
+                operation.isMap("result") ? "" : operation.optionalText("result").orElse("");
         if (!result.isEmpty() && !result.startsWith("/")) {
             operation.problem(
                     "result",

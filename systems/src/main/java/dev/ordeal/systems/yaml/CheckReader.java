@@ -248,6 +248,9 @@ final class CheckReader {
     }
 
     private Call request(CallReader reader) {
+        if (check.isMap("result")) {
+            check.problem("result", "the result of a check is a JSON pointer, such as /items");
+        }
         Call call = reader.http(check, check.text("http"));
         if (!check.flag("read_only").orElse(isSafeRequest(call))) {
             check.problem(

@@ -9,7 +9,9 @@ import dev.ordeal.systems.operations.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -75,7 +77,7 @@ record StepReader(List<String> drawn, boolean preparesSession) {
                                         "absent would end the flow as done, without its later change: list the status under ok, refused or fail"));
             }
             steps.add(step);
-            reader = reader.with(step.keep().keySet());
+            reader = reader.with(section.section("keep").map(Section::keys).orElse(Set.of()));
         }
         return new Flow(steps);
     }
@@ -85,10 +87,18 @@ record StepReader(List<String> drawn, boolean preparesSession) {
             step.refuse(
                     "twice",
                     "a log-in and setup are not in the history, so nothing would check the copy: leave out twice");
+            if (step.isMap(Flow.RESULT)) {
+                step.refuse(Flow.RESULT, "a log-in and setup have no result: use keep");
+            }
+        }
+        Map<String, Keep> keep = step.map("keep", this::keep);
+        if (step.isMap(Flow.RESULT)) {
+            keep.put(Flow.RESULT, keepFrom(step.section(Flow.RESULT).orElseThrow()));
+            step.refuse("decode", "decode needs a result that is a JSON pointer");
         }
         return new Flow.Step(
                 call,
-                step.map("keep", this::keep),
+                keep,
                 step.flag("changes").orElse(!call.isSafe()),
                 step.choice("twice", Twice.class).orElse(Twice.NEVER));
     }

@@ -317,6 +317,16 @@ final class FlowsTest {
     }
 
     @Test
+    void aResultCanComeFromAPattern() throws Exception {
+        YamlSystem system =
+                system(
+                        "operations: {buy: {http: GET /, result: {pattern: 'FN:(.*);'}, absent: 404}}");
+        assertThat(invoke(system, 0, BUY, "200 FN:7;")).isEqualTo(Completion.saw("7"));
+        assertThat(invoke(system, 0, BUY, "404")).isEqualTo(Completion.saw(null));
+        assertThat(invoke(system, 0, BUY, "200 other")).isInstanceOf(Completion.Unknown.class);
+    }
+
+    @Test
     void singleRequestsSendNoCookies() throws Exception {
         YamlSystem system = system("operations: {buy: {http: POST /}}");
         invoke(system, 0, BUY, "200|Set-Cookie: a=1");
