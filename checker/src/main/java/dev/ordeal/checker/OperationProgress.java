@@ -69,6 +69,7 @@ final class OperationProgress {
     static boolean isAnswered(Operation operation) {
         return operation.outcome() == Outcome.OK
                 || "mismatch".equals(operation.error())
+                || FlowErrors.isRefusal(operation.error())
                 || TestCommands.hasFailed(operation);
     }
 
@@ -79,7 +80,7 @@ final class OperationProgress {
         String sentence =
                 "\"%s\" did not succeed after healing, in %s: %s"
                         .formatted(what, Descriptions.many(tried.size(), "attempt"), error);
-        if (error.matches("(?s)(HTTP 4|SQLSTATE 23).*")) {
+        if (FlowErrors.ofRequest(error).matches("(?s)(HTTP 4|SQLSTATE 23).*")) {
             open.add(sentence + " (if that is a regular answer, list it under refused)");
         } else if (hadWorked && waited >= run.expectations().progressNanos() / 2) {
             List<Operation> last = tried.subList(Math.max(0, tried.size() - SHOWN), tried.size());

@@ -63,6 +63,10 @@ final class ApplicationChecksTest {
         "order, HTTP 503, 1, undecided",
         "order, HTTP 409, 5, undecided",
         "order, mismatch, 1, valid",
+        "order, 'step 2, POST /pay: HTTP 409', 5, undecided",
+        "order, 'step 2, POST /pay: HTTP 503', 5, violated",
+        "order, not logged in: login: POST /login: HTTP 429, 5, undecided",
+        "order, refused after a change: step 2, 5, valid",
         "never-worked, HTTP 503, 5, undecided"
     })
     void eachKindMustBeAnsweredAfterHealing(String f, String error, int times, String verdict) {

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.client;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.Result;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,7 +97,9 @@ public final class Transcript {
                         heading,
                         List.copyOf(lines),
                         completion instanceof Completion.Ok
-                                || completion instanceof Completion.Refused));
+                                || completion instanceof Completion.Refused
+                                || (completion instanceof Completion.Unknown(String why)
+                                        && FlowErrors.isRefusal(why))));
         lines.clear();
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.operations;
 
+import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.systems.http.HttpSession;
 import java.util.ArrayList;
@@ -128,7 +129,10 @@ final class FlowRun {
         Flow.Step step = flow.steps().get(index);
         String why = "step %s, %s: %s".formatted(index + 1, step.call().title(), reason);
         if (hasChanged) {
-            return new Completion.Unknown(why + "; an earlier step has changed something");
+            return new Completion.Unknown(
+                    outcome instanceof Completion.Refused
+                            ? FlowErrors.REFUSED_HALFWAY + why
+                            : why + "; an earlier step has changed something");
         }
         // The last step counts whatever its method, as a single request does.
         boolean mayChange = step.changes() || index == flow.steps().size() - 1;

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.operations;
 
+import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -40,7 +41,8 @@ final class Login {
             Optional<String> failure =
                     run(login.getKey(), login.getValue(), variables, remaining == 0);
             if (failure.isPresent()) {
-                return Optional.of("not logged in: " + login.getKey() + ": " + failure.get());
+                return Optional.of(
+                        FlowErrors.NOT_LOGGED_IN + login.getKey() + ": " + failure.get());
             }
         }
         session.isLoggedIn = true;

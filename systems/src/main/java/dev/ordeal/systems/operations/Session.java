@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The cookies and the log-in of one client. Its processes use it one after the other, each on its own thread.
 final class Session {
     /// Shorter values are ids or names, and would match by chance.
-    static final int MIN_SECRET_LENGTH = 12;
+    static final int MIN_SECRET_LENGTH = 8;
 
     final int client;
     final CookieJar cookies = new CookieJar();

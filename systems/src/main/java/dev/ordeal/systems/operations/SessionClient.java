@@ -1,5 +1,6 @@
 package dev.ordeal.systems.operations;
 
+import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -82,12 +83,18 @@ final class SessionClient {
         if (run.hasRepeated || !(outcome instanceof Completion.Ok || run.kept.isEmpty())) {
             report(operation, run);
         }
+        // The runner repeats an operation of the start until it is done or refused.
+        boolean isFinal =
+                outcome instanceof Completion.Unknown(String why)
+                        ? FlowErrors.isRefusal(why)
+                        : !(outcome instanceof Completion.Failed);
+        if (isFinal && sessions.rules.starts().contains(operation.f())) {
+            sessions.keepFor(operation.requiredKey(), run.kept);
+        }
         if (isBuiltIn || run.kept.isEmpty() || !(outcome instanceof Completion.Ok ok)) {
             return outcome;
         }
-        if (sessions.rules.starts().contains(operation.f())) {
-            sessions.keepFor(operation.requiredKey(), run.kept);
-        }
+
         Map<String, @Nullable Object> values = new LinkedHashMap<>(run.kept);
         if (flow.selectsResult() && ok.seen() instanceof Result.Value(var result)) {
             values.put(Flow.RESULT, result);

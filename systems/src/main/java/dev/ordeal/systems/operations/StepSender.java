@@ -1,5 +1,6 @@
 package dev.ordeal.systems.operations;
 
+import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
@@ -80,7 +81,7 @@ record StepSender(
                         .anyMatch(
                                 rule -> rule.matches(response) && !statuses.listsAsAnswer(rule))) {
             return new Reply(
-                    new Completion.Failed("the session is not accepted: " + quoted(response)),
+                    new Completion.Failed(FlowErrors.SESSION_REJECTED + quoted(response)),
                     response,
                     Map.of(),
                     true);

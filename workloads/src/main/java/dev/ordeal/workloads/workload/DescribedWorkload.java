@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.workload;
 
+import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.OwnLoad;
@@ -70,7 +71,8 @@ public record DescribedWorkload(String name, @Nullable OwnLoad load, int keyCoun
     public boolean isAnswer(Completion completion) {
         return completion instanceof Completion.Failed
                 ? areCommands()
-                : !(completion instanceof Completion.Unknown);
+                : !(completion instanceof Completion.Unknown(String why))
+                        || FlowErrors.isRefusal(why);
     }
 
     /// Commands have no key, and count as being on the first.
