@@ -268,6 +268,22 @@ final class DocumentsIT {
     }
 
     @Test
+    @Tag("nightly")
+    void fossilLosesATicket() throws Exception {
+        needs("fossil");
+        needsVirtualTime();
+        carryOut(example("Fossil"));
+    }
+
+    @Test
+    @Tag("nightly")
+    void radicaleIsLinearizable() throws Exception {
+        needs("radicale");
+        needsVirtualTime();
+        carryOut(example("Radicale"));
+    }
+
+    @Test
     void theProjectWithJUnitFailsAsItsPageShows() throws Exception {
         List<Block> blocks = example("A project with JUnit");
         try (Stream<Path> files = Files.walk(shell.directory().resolve("junit"))) {

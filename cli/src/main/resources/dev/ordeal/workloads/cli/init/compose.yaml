@@ -8,7 +8,8 @@ compose:
   # images: [images.tar]    # from docker save; then no engine is needed
 ports: {client: %s}    # in their containers
 
-# What clients do. Replace this request by those of your application.
+# What clients do. Replace this request by those of your application. ordeal try shows what they send and get.
+# For log-ins and ids from the server, see docs/reference/http-apis.md.
 operations:
   get: {http: GET /, ok: [2xx, 3xx, 4xx]}
   # order: {http: "POST /products/{key}/orders", body: {order: "{value}"}, fail: [409]}

@@ -26,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ApplicationsIT {
     private static final Path EXAMPLES = Path.of(System.getProperty("ordeal.home"), "examples");
 
+    private static final String SESSIONS = "../cli/src/test/resources/sessions";
+
     @TempDir private Path directory;
 
     private void copy(String example, String... programs) throws IOException {
@@ -52,8 +54,11 @@ final class ApplicationsIT {
     }
 
     private String run(int exitCode, String arguments) {
-        List<String> words =
-                new ArrayList<>(List.of(("run " + arguments + " --verbose").split(" ")));
+        return ordeal(exitCode, "run " + arguments + " --verbose");
+    }
+
+    private String ordeal(int exitCode, String arguments) {
+        List<String> words = new ArrayList<>(List.of(arguments.split(" ")));
         words.addAll(
                 List.of(
                         "--system",
@@ -112,6 +117,33 @@ final class ApplicationsIT {
     @Tag("docker")
     void theyDoSoInContainers() throws IOException {
         commandsRunAmongTheServices("docker");
+    }
+
+    @Test
+    void aDoubleClickPaysTwiceWhileSessionsExpire() throws IOException {
+        copy(SESSIONS, "python3");
+        String load = "operations --time 3s --rate 15 --clients 3 --seed 1";
+        assertThat(run(1, load)).contains("VIOLATED: paid once");
+        change("twice: sometimes", "twice: timeout");
+        run(0, load);
+        assertThat(record().resolve("history.jsonl"))
+                .content()
+                .contains("\"outcome\":\"expired\"")
+                .doesNotContain("token");
+    }
+
+    @Test
+    void tryShowsWhereADescriptionIsWrong() throws IOException {
+        copy(SESSIONS, "python3");
+        change("order: /id", "order: /number");
+        assertThat(ordeal(2, "try"))
+                .containsSubsequence(
+                        "kept token = \"***\"",
+                        "> Authorization: Token ***",
+                        "kept event = ",
+                        "cannot keep order: no /number in HTTP 201",
+                        "check:paid once",
+                        "neither done nor refused: buy");
     }
 
     @Test
