@@ -58,6 +58,11 @@ public interface TestedSystem {
         throw new IllegalArgumentException(name() + " has no version " + version);
     }
 
+    /// The names and values of its variables and settings. Reports mask the passwords among them.
+    default List<Map.Entry<String, String>> configuration() {
+        return List.of();
+    }
+
     /// The ports of a node; one of them is `client`.
     List<Port> ports();
 

@@ -2,6 +2,7 @@ package dev.ordeal.results.page;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ordeal.results.record.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -59,7 +60,7 @@ public final class HtmlPage {
     private static String embedded(String json) {
         // Values may change the direction of the text after them, as in Printable.
         return DIRECTIONS
-                .matcher(json.replace("<", "\\u003c"))
+                .matcher(Secrets.KNOWN.maskedJson(json).replace("<", "\\u003c"))
                 .replaceAll(it ->
                         String.format(Locale.ROOT, "\\\\\\\\u%04x", (int) it.group().charAt(0)));
     }
@@ -69,9 +70,14 @@ public final class HtmlPage {
         return embedded(json).getBytes(StandardCharsets.UTF_8).length;
     }
 
-    /// The text as HTML, also within an attribute.
+    /// The text as HTML, also within an attribute, with its secrets masked.
     public static String escape(String text) {
-        String tags = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        String tags =
+                Secrets.KNOWN
+                        .masked(text)
+                        .replace("&", "&amp;")
+                        .replace("<", "&lt;")
+                        .replace(">", "&gt;");
         return tags.replace("\"", "&quot;").replace("'", "&#39;");
     }
 

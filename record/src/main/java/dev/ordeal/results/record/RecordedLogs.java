@@ -116,7 +116,11 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
             for (int number = 0; number < texts.size(); number++) {
                 lines.add(
                         new Line(
-                                part.atNanos, node, part.from, number, clipped(texts.get(number))));
+                                part.atNanos,
+                                node,
+                                part.from,
+                                number,
+                                clipped(Secrets.KNOWN.masked(texts.get(number)))));
             }
         }
         return lines;

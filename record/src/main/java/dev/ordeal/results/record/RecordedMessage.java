@@ -27,4 +27,17 @@ public record RecordedMessage(
         Objects.requireNonNull(to);
         Objects.requireNonNull(text);
     }
+
+    RecordedMessage masked() {
+        return new RecordedMessage(
+                sentNanos,
+                arrivedNanos,
+                from,
+                fromPort,
+                to,
+                toPort,
+                bytes,
+                trouble,
+                Secrets.KNOWN.masked(text));
+    }
 }

@@ -48,7 +48,7 @@ public record RecordedMessages(List<RecordedMessage> all, int gap, List<String> 
             if (line.startsWith(GAP)) {
                 gap = messages.size();
             } else if (line.startsWith("{")) {
-                messages.add(reader.readValue(line));
+                messages.add(reader.<RecordedMessage>readValue(line).masked());
             } else {
                 return NONE;
             }

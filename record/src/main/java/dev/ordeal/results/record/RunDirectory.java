@@ -137,6 +137,11 @@ public record RunDirectory(Path path) {
         return nodes().resolve("messages.jsonl");
     }
 
+    /// Those of them that were decoded, as requests with their responses.
+    public Path requests() {
+        return nodes().resolve("requests.jsonl");
+    }
+
     public Path verdict() {
         return path.resolve("verdict.json");
     }
@@ -178,6 +183,7 @@ public record RunDirectory(Path path) {
     /// Deletes the nodes' own data: their logs and votes, and their messages. The record remains complete.
     public void deleteNodeData() {
         delete(messages());
+        delete(requests());
         nodeNames().forEach(name -> delete(node(name).resolve("data")));
         nodeNames().forEach(name -> delete(node(name).resolve(RecordedDisks.FILE)));
     }

@@ -7,6 +7,7 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.record.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,7 +152,8 @@ public final class JUnitReport {
 
     /// The text as XML. XML 1.0 cannot contain some characters, even escaped.
     private static String clean(String text) {
-        String allowed = FORBIDDEN.matcher(Printable.text(text)).replaceAll("\uFFFD");
+        String allowed =
+                FORBIDDEN.matcher(Printable.text(Secrets.KNOWN.masked(text))).replaceAll("\uFFFD");
         return allowed.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 }

@@ -30,6 +30,11 @@ final class ReportSections {
     private static final List<ReportSection> OURS =
             List.of(
                     new Ours("cause", "What it took", false, ReportedRun::cause),
+                    new Ours(
+                            "requests",
+                            "The requests, call by call",
+                            false,
+                            run -> run.requestLanes().map(RequestLanes::page)),
                     new Ours("evidence", "The evidence", false, ReportSections::evidence),
                     new Ours("faults", "Faults and leaders", true, ReportSections::faults),
                     load("operations", "Operations of each client"),

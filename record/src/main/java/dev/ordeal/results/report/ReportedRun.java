@@ -14,11 +14,14 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RecordedDisks;
+import dev.ordeal.results.record.RecordedExchanges;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RecordedMessages;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.TriageNotes;
+import dev.ordeal.results.trace.Traces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -51,6 +54,8 @@ public final class ReportedRun {
     final List<NodeTimelines> lives;
 
     private final RecordedMessages messages;
+    private final Traces traces;
+    private final @Nullable RequestLanes requestLanes;
 
     private final RecordedLogs.Excerpt logLines;
     private final RecordedDisks disks;
@@ -71,7 +76,7 @@ public final class ReportedRun {
             History history,
             List<NodeStreams> nodes,
             Judgement judgement) {
-        this(facts, history, nodes, judgement, RecordedMessages.NONE, null);
+        this(facts, history, nodes, judgement, RecordedMessages.NONE, Traces.NONE, null);
     }
 
     /// A run with what else its folder has to explain a violation: the messages between its nodes.
@@ -81,6 +86,15 @@ public final class ReportedRun {
             History history,
             List<NodeStreams> nodes,
             Judgement judgement) {
+        RecordedExchanges.credentials(directory).forEach(Secrets.KNOWN::add);
+        Traces traces =
+                judgement.violated().isEmpty()
+                        ? Traces.NONE
+                        : Traces.of(
+                                RecordedExchanges.read(directory),
+                                history,
+                                directory.nodeNames(),
+                                facts.timeoutNanos());
         RecordedMessages messages =
                 judgement.violated().isEmpty()
                         ? RecordedMessages.NONE
@@ -91,6 +105,7 @@ public final class ReportedRun {
                 nodes,
                 judgement,
                 messages,
+                traces,
                 new RecordedLogs(directory, facts.originNanos()));
     }
 
@@ -100,9 +115,11 @@ public final class ReportedRun {
             List<NodeStreams> nodes,
             Judgement judgement,
             RecordedMessages messages,
+            Traces traces,
             @Nullable RecordedLogs logs) {
         this.logs = logs;
         this.messages = messages;
+        this.traces = traces;
         this.facts = facts;
         this.history = history;
         this.nodes = List.copyOf(nodes);
@@ -128,9 +145,14 @@ public final class ReportedRun {
                         : RecordedDisks.NONE;
         this.judgement = logs == null ? judgement : new Headlines(this).improved(judgement);
         this.violation = hasStory ? new FirstViolation(this) : null;
+        this.requestLanes =
+                violation == null ? null : RequestLanes.of(this, violation).orElse(null);
         this.cause = facts == null || violation == null ? null : Cause.of(facts, this, violation);
-        this.text = TextReport.of(this);
-        this.story = telling().map(Story::whole).orElse(List.of());
+        this.text = Secrets.KNOWN.masked(TextReport.of(this));
+        this.story =
+                telling().map(Story::whole).orElse(List.of()).stream()
+                        .map(Secrets.KNOWN::masked)
+                        .toList();
     }
 
     /// Empty if the run is not violated, or nothing is known about it.
@@ -192,7 +214,7 @@ public final class ReportedRun {
 
     /// A violation in a few lines; for other runs the same as [#text].
     public String brief() {
-        return cause == null ? text : BriefReport.of(this, cause);
+        return cause == null ? text : Secrets.KNOWN.masked(BriefReport.of(this, cause));
     }
 
     /// A sentence for each value that a piece of evidence reads, and whose writer it lacks.
@@ -212,6 +234,14 @@ public final class ReportedRun {
         return logs == null || violation == null
                 ? Optional.empty()
                 : Inevitability.read(logs.directory());
+    }
+
+    Traces traces() {
+        return traces;
+    }
+
+    Optional<RequestLanes> requestLanes() {
+        return Optional.ofNullable(requestLanes);
     }
 
     RecordedMessages messages() {

@@ -15,6 +15,7 @@ import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -152,7 +153,9 @@ public record RunSummary(
     }
 
     public void write(RunDirectory directory) throws IOException {
-        Folders.replaceFile(directory.summary(), StoredJson.JSON.writeValueAsString(this) + "\n");
+        Folders.replaceFile(
+                directory.summary(),
+                Secrets.KNOWN.maskedJson(StoredJson.JSON.writeValueAsString(this)) + "\n");
     }
 
     /// Reads `summary.json`. If there is none, as in old records and those of failed runs, the other files give a summary without

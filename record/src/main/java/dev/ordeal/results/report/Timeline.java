@@ -78,7 +78,7 @@ record Timeline(
         }
 
         String begins() {
-            return "strike %s, %s: %s".formatted(id, fault, where);
+            return "strike %s, %s%s".formatted(id, fault, where.isEmpty() ? "" : ": " + where);
         }
 
         String ends() {

@@ -314,6 +314,21 @@ public final class ComposeFile {
         return variables;
     }
 
+    /// The variables that it reads, and each service's name, variables, command and secrets.
+    public List<Map.Entry<String, String>> configuration() {
+        List<Map.Entry<String, String>> values = new ArrayList<>(loader.usedVariables.entrySet());
+        for (ComposeService service : services.values()) {
+            values.add(Map.entry("service", service.name));
+            values.addAll(service.environment.entrySet());
+            if (service.command != null) {
+                values.add(Map.entry("command", String.join(" ", service.command)));
+            }
+            service.mounts.forEach(mount ->
+                    mount.secret().ifPresent(text -> values.add(Map.entry("secret", text))));
+        }
+        return values;
+    }
+
     /// A sentence about what the file asks for, and virtual time does not do; empty if that is nothing.
     public Optional<String> notHonoured() {
         Map<String, List<String>> servicesByKey = new LinkedHashMap<>();

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +116,17 @@ record ServiceMount(
                 source,
                 "",
                 Path.of(directory).resolve(entry.option("target").textOr(name)).toString());
+    }
+
+    /// The text of a file under `/run/secrets`; empty for other mounts, and for binary or unreadable files.
+    Optional<String> secret() {
+        try {
+            return source != null && target.startsWith("/run/secrets/")
+                    ? Optional.of(Files.readString(source).strip())
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     private static Path sourceOf(Value definition, String mode) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Description {
 
     private final Section all;
-    private final Path file;
+    final Path file;
 
     /// The folder of the file.
     final Path here;

@@ -188,6 +188,11 @@ class YamlSystem extends DescribedSystem
     }
 
     @Override
+    public List<Map.Entry<String, String>> configuration() {
+        return ConfiguredValues.of(description.file);
+    }
+
+    @Override
     public Optional<List<String>> inheritedVariables() {
         return Optional.ofNullable(description.inherit);
     }

@@ -29,6 +29,7 @@ import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.RunOrigin;
+import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.session.UserChecks;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,6 +102,7 @@ public final class Session {
     ///
     /// @param title the end of the folder's name, after the time
     public static Session begin(Scenario scenario, Path results, String title) {
+        SystemSecrets.register(scenario.spec().system());
         OffsetDateTime now =
                 OffsetDateTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS);
         RunDirectory directory = RunDirectory.create(results, now.toLocalDateTime(), title);

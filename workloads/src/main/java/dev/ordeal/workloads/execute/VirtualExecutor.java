@@ -19,6 +19,7 @@ import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.RunInputs;
+import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.session.UserChecks;
 import dev.ordeal.workloads.sim.Coverage;
 import java.time.Duration;
@@ -38,6 +39,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
 
     @Override
     public Outcome run(Scenario plan) {
+        SystemSecrets.register(plan.spec().system());
         Outcome outcome = runOnce(plan);
         return outcome.cut() == null
                 ? LateWork.pending(outcome.judgement().findings())

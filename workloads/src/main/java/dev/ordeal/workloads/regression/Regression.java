@@ -64,7 +64,8 @@ public record Regression(
                 : BugId.allIn(plan, judgement).stream()
                         .filter(bug ->
                                 bug.check().equals(expected.check())
-                                        && Secrets.matches(expected.symptom(), bug.symptom()))
+                                        && MaskedRegression.matches(
+                                                expected.symptom(), bug.symptom()))
                         .findFirst();
     }
 

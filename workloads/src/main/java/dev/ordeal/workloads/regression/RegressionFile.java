@@ -12,6 +12,7 @@ import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.RunOrigin;
+import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.triage.BugId;
 import java.io.File;
 import java.io.IOException;
@@ -39,13 +40,13 @@ public final class RegressionFile {
     /// @throws IllegalArgumentException if the plan depends on a secret
     public static void write(Regression regression, Path file) throws IOException {
         Scenario plan = regression.plan();
-        Secrets secrets = Secrets.of(plan.spec());
-        secrets.requireNoneIn(plan);
+        SystemSecrets.register(plan.spec().system());
+        MaskedRegression.requireNoneIn(plan);
         ObjectNode json = StoredJson.JSON.createObjectNode();
         json.set(
                 EXPECTS,
                 StoredJson.JSON.valueToTree(
-                        secrets.masked(Objects.requireNonNull(regression.expected()))));
+                        MaskedRegression.masked(Objects.requireNonNull(regression.expected()))));
         json.set(FAULTS, StoredJson.JSON.valueToTree(regression.faults()));
         json.set(ROLES, StoredJson.JSON.valueToTree(regression.roles().nodes()));
         json.setAll(PlanJson.toTree(plan));

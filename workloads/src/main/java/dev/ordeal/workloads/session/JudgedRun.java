@@ -75,6 +75,9 @@ public record JudgedRun(
         // Clear the interrupt that stopped the judge, because file operations would fail with it.
         Thread.interrupted();
         RunFacts facts = directory.facts();
+        RunOrigin.in(directory.path())
+                .filter(RunOrigin::belongsToUser)
+                .ifPresent(origin -> SystemSecrets.register(origin.description()));
         ReportedRun reported =
                 ReportedRun.in(directory, facts, run.history(), run.nodes(), judgement);
         Reports.write(directory, facts, reported);

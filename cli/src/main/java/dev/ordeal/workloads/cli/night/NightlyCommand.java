@@ -10,6 +10,7 @@ import dev.ordeal.results.night.NightSummary;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.JUnitReport;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.systems.fetch.Commands;
@@ -181,7 +182,7 @@ public final class NightlyCommand extends OrdealCommand {
 
     private void report(Suite suite, Night night, Signatures signatures, Path folder)
             throws IOException {
-        String summary = NightSummary.markdown(night, signatures);
+        String summary = Secrets.KNOWN.masked(NightSummary.markdown(night, signatures));
         Path file = Files.writeString(folder.resolve("summary.md"), summary);
         Files.writeString(folder.resolve("junit.xml"), junit(suite, night, signatures));
         String page = System.getenv("GITHUB_STEP_SUMMARY");

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.cli.terminal;
 
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.record.Secrets;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
@@ -8,7 +9,7 @@ import java.io.PrintWriter;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
-/// Standard output or standard error. It makes control characters visible, so that no name or value reaches the terminal as a command.
+/// Standard output or standard error. It masks known secrets, and makes control characters visible, so that no name or value reaches the terminal as a command.
 public final class Output extends PrintWriter {
     /// The width of a line without a terminal, or if the terminal does not report one.
     public static final int WIDTH = 120;
@@ -66,6 +67,9 @@ public final class Output extends PrintWriter {
     @Override
     public void write(String text, int offset, int length) {
         String part = text.substring(offset, offset + length);
-        writeAsIs(part.equals(System.lineSeparator()) ? part : Printable.text(part));
+        writeAsIs(
+                part.equals(System.lineSeparator())
+                        ? part
+                        : Printable.text(Secrets.KNOWN.withoutKnownValues(part)));
     }
 }

@@ -1,0 +1,147 @@
+package dev.ordeal.results.record;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.results.record.RecordedExchange.Connection;
+import dev.ordeal.results.record.RecordedExchange.Role;
+import dev.ordeal.results.record.RecordedExchange.Step;
+import dev.ordeal.results.record.RecordedExchange.Steps;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The decoded requests of a run in virtual time, in the order in which they were sent, and with their secrets masked. They explain a verdict
+/// and never decide one, so a missing or damaged file has none.
+///
+/// @param leftOut how many the record lacks, from the middle of a long run
+public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
+    public static final RecordedExchanges NONE = new RecordedExchanges(List.of(), 0);
+
+    public static RecordedExchanges read(RunDirectory directory) {
+        List<JsonNode> lines = lines(directory.requests());
+        long leftOut = lines.stream().mapToLong(line -> line.path("leftOut").asLong()).sum();
+        lines.removeIf(line -> !line.has("sent"));
+        // The stubs of outside services record what is encrypted on the wire.
+        Set<Connection> decoded =
+                lines.stream().map(RecordedExchanges::connection).collect(Collectors.toSet());
+        for (JsonNode call : lines(directory.nodes().resolve("outside.jsonl"))) {
+            if (call.has("arrived") && !decoded.contains(connection(call))) {
+                lines.add(ofStub(call.deepCopy()));
+            }
+        }
+        lines.sort(Comparator.comparingLong(line -> line.path("sent").asLong()));
+        for (JsonNode line : lines) {
+            if (line.path("protocol").asText().equals("http")) {
+                Secrets.KNOWN.addLabelled(
+                        line.path("request").asText() + " " + line.path("response").asText());
+            }
+        }
+        return new RecordedExchanges(
+                IntStream.range(0, lines.size())
+                        .mapToObj(id -> exchange(id, lines.get(id)))
+                        .toList(),
+                leftOut);
+    }
+
+    /// The passwords and tokens that the decoders saw. They are the first lines of the file.
+    public static List<String> credentials(RunDirectory directory) {
+        List<String> credentials = new ArrayList<>();
+        try (BufferedReader in = Files.newBufferedReader(directory.requests())) {
+            for (String line = in.readLine();
+                    line != null && line.startsWith("{\"credential\"");
+                    line = in.readLine()) {
+                credentials.add(StoredJson.JSON.readTree(line).path("credential").asText());
+            }
+        } catch (IOException e) {
+            // Only runs in virtual time have the file.
+        }
+        return credentials;
+    }
+
+    private static List<JsonNode> lines(Path file) {
+        try (var lines =
+                StoredJson.JSON.readerFor(JsonNode.class).<JsonNode>readValues(file.toFile())) {
+            return lines.readAll();
+        } catch (IOException e) {
+            return new ArrayList<>();
+        }
+    }
+
+    private static JsonNode ofStub(ObjectNode call) {
+        String line = call.path("request").asText();
+        String key = call.path("key").asText();
+        call.put("protocol", "http").put("name", line).put("sent", call.path("arrived").asLong());
+        call.put(
+                "request",
+                line
+                        + (key.isEmpty() ? " " : " [idempotency key " + key + "] ")
+                        + call.path("fields"));
+        call.put(
+                "response",
+                call.path("status").asText()
+                        + (call.has("effect") ? ", took effect" : "")
+                        + (call.has("replayed") ? ", replayed" : ""));
+        call.put("failed", call.path("status").asInt() >= 400);
+        // The stub does not know when its caller read the response, only that a lost one was never
+        // read.
+        return call.has("answered")
+                ? call.put("received", call.path("answered").asLong())
+                : call.put("answered", call.path("arrived").asLong());
+    }
+
+    private static RecordedExchange exchange(int id, JsonNode line) {
+        return new RecordedExchange(
+                id,
+                line.path("protocol").asText(),
+                connection(line),
+                masked(line, "name"),
+                masked(line, "request"),
+                line.has("response") ? masked(line, "response") : null,
+                role(line),
+                new Steps(
+                        Objects.requireNonNull(step(line, "sent")),
+                        step(line, "read"),
+                        step(line, "answered"),
+                        step(line, "received")));
+    }
+
+    private static String masked(JsonNode line, String field) {
+        // The recorder may have cut a text in the middle of a surrogate pair.
+        return Secrets.KNOWN.masked(new String(line.path(field).asText().getBytes(UTF_8), UTF_8));
+    }
+
+    private static Connection connection(JsonNode line) {
+        return new Connection(
+                line.path("from").asText(),
+                line.path("fromPort").asInt(),
+                line.path("to").asText(),
+                line.path("toPort").asInt());
+    }
+
+    private static Role role(JsonNode line) {
+        if (line.path("noise").asBoolean()) {
+            return Role.NOISE;
+        }
+        if (line.path("failed").asBoolean()) {
+            return Role.FAILED_CALL;
+        }
+        return line.path("poll").asBoolean() ? Role.DELIVERY : Role.CALL;
+    }
+
+    private static @Nullable Step step(JsonNode line, String name) {
+        return line.has(name)
+                ? new Step(line.path(name).asLong(), line.path(name + "By").asInt(-1))
+                : null;
+    }
+}

@@ -1,0 +1,258 @@
+package dev.ordeal.results.record;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Masks passwords and tokens. A distinctive value is masked wherever it appears. A short or ordinary one is masked only where its place
+/// shows it to be a credential, so that the password `box` leaves the table `box_order` and the user `box` alone.
+public final class Secrets {
+    /// Those that this process has come across. The terminal, pages and JUnit XML mask them on the way out, so that no command can forget to.
+    public static final Secrets KNOWN = new Secrets();
+
+    public static final String MASK = "***";
+
+    private static final String PASSWORD = "pass(?:word|wd|phrase)|[_-]pass|_pwd";
+    private static final String TOKEN =
+            "secret|token|credentials?|(?:api|access|secret|private|master)[_-]?key|[_-]auth|[cx]srf|jwt|session(?:_?id)?|\\bsid";
+    private static final Pattern SECRET_NAME =
+            Pattern.compile("(?i)(pass|" + PASSWORD + "|" + TOKEN + "|(?-i:_KEY))(_|$)");
+    private static final Pattern SETTING_NAME =
+            Pattern.compile(
+                    "(?i)_(file|path|dir|url|sock|method|type|name|header|user|username|host|driver|store)$|^(XDG|DBUS|DESKTOP|GNOME)_");
+
+    /// Reports need the names of services, users and databases, even if one is also used as a password.
+    private static final Pattern PUBLIC_NAME =
+            Pattern.compile("(?i)(.*_)?(service|name|user|username|db|database)");
+
+    /// A path, a JSON pointer, a placeholder, a number, or a default password that is also a common word.
+    private static final Pattern ORDINARY =
+            Pattern.compile(
+                    "(/[a-z][A-Za-z_.-]*)+|\\{[\\w:]+}|[0-9]{1,11}|(?i:password|secret|postgres(ql)?|mariadb|example|default|ordeal|enabled|disabled|required)");
+
+    private static final String VALUE =
+            "((?<=\")(?:[^\"\\\\]|\\\\[^\"]|(?<!\\\\)\\\\\"(?![,}]))++|(?<=')[^']++|[^\\s\"'\\\\,;&<{\\[][^\\s\"'\\\\,;&)}\\]]*+)";
+    private static final String ASSIGNED =
+            "(?:\\\\?[\"'`]?(?:=| = )|\\\\?[\"']: ?|: (?=[\"']))(?:\\\\?[\"'])?";
+
+    /// Finds quickly whether one of the places below may be in a text.
+    private static final List<String> HINTS =
+            List.of(
+                    "://",
+                    "pass",
+                    "pwd",
+                    "auth",
+                    "identified",
+                    "secret",
+                    "token",
+                    "credential",
+                    "key",
+                    "srf",
+                    "jwt",
+                    "session",
+                    "sid",
+                    "bearer",
+                    "p...");
+
+    /// Group 1 of each is a password. The last two are raw messages of RESP and PostgreSQL.
+    private static final List<Pattern> PASSWORD_PLACES =
+            Stream.of(
+                            "://[^\\s:/@\"]*:([^\\s/\"]+)@",
+                            "(?i)(?:" + PASSWORD + ")(?:" + ASSIGNED + "|: | ')" + VALUE,
+                            "(?i)(?:identified by '|(?:requirepass|masterauth|--password) +(?:\\$\\d+ +)?|authorization: \\w+ )"
+                                    + VALUE,
+                            "(?:^AUTH|send (?i:(?:hello )?auth)) ([^<\"\\n]*[^<\"\\s])",
+                            "(?i)\\$4  auth  \\$\\d+  (.+?)(?=  \\*\\d|$)",
+                            "^p\\.{3}.(.+)")
+                    .map(Pattern::compile)
+                    .toList();
+
+    /// Group 1 is a token, unless it is short or a number, as a fencing token is.
+    private static final Pattern TOKEN_PLACE =
+            Pattern.compile("(?i)(?:(?:" + TOKEN + ")" + ASSIGNED + "|bearer )" + VALUE);
+
+    private static final int MIN_DISTINCTIVE = 6;
+
+    /// From this length on, a value is also masked inside of a longer word.
+    private static final int MIN_UNMISTAKABLE = 12;
+
+    private final Set<String> values = new HashSet<>();
+    private final Set<String> publicNames = new HashSet<>();
+
+    /// The distinctive values by their first characters. A run can have thousands of session tokens.
+    private final Map<String, Set<String>> byPrefix = new HashMap<>();
+
+    private final BitSet firstCharacters = new BitSet();
+
+    /// Adds the value of a variable or setting if its name says that it is secret, and otherwise the passwords in it, as in a URL.
+    public synchronized void addVariable(String name, String value) {
+        if (PUBLIC_NAME.matcher(name).matches()) {
+            publicNames.add(value);
+        } else if (SECRET_NAME.matcher(name).find() && !SETTING_NAME.matcher(name).find()) {
+            add(value);
+        } else {
+            addLabelled(value);
+        }
+    }
+
+    /// A copy that also knows each value in another form.
+    public synchronized Secrets withVariants(UnaryOperator<String> variant) {
+        Secrets copy = new Secrets();
+        copy.publicNames.addAll(publicNames);
+        for (String value : values) {
+            copy.add(value);
+            copy.add(variant.apply(value));
+        }
+        return copy;
+    }
+
+    /// Adds what a text itself calls a password or token.
+    void addLabelled(String text) {
+        var unused =
+                replaceInPlaces(
+                        text,
+                        value -> {
+                            add(value);
+                            return value;
+                        });
+    }
+
+    public synchronized void add(String value) {
+        if (!values.add(value) || !isDistinctive(value)) {
+            return;
+        }
+        String inJson = value.replace("\\", "\\\\").replace("\"", "\\\"");
+        String inRawMessage =
+                new String(value.getBytes(UTF_8), ISO_8859_1).replaceAll("[^ -~]", ".");
+        for (String form :
+                List.of(
+                        value,
+                        inJson,
+                        inRawMessage,
+                        value.replace("'", "''"),
+                        URLEncoder.encode(value, UTF_8))) {
+            firstCharacters.set(form.charAt(0));
+            byPrefix.computeIfAbsent(form.substring(0, MIN_DISTINCTIVE), prefix -> new HashSet<>())
+                    .add(form);
+        }
+    }
+
+    private static boolean isDistinctive(String value) {
+        return value.length() >= MIN_DISTINCTIVE && !ORDINARY.matcher(value).matches();
+    }
+
+    /// Masks the known values, and whatever else is in the place of a credential.
+    public synchronized String masked(String text) {
+        return replaceInPlaces(withoutDistinctive(text), value -> MASK);
+    }
+
+    /// Masks only known values. This is for output that includes our own help and advice, where `password: …` is no secret.
+    public synchronized String withoutKnownValues(String text) {
+        return values.isEmpty()
+                ? text
+                : replaceInPlaces(
+                        withoutDistinctive(text), value -> values.contains(value) ? MASK : value);
+    }
+
+    /// Masks each string of a JSON text.
+    public String maskedJson(String json) {
+        StringWriter masked = new StringWriter();
+        try (JsonParser in = StoredJson.JSON.createParser(json);
+                JsonGenerator out = StoredJson.JSON.createGenerator(masked)) {
+            while (in.nextToken() != null) {
+                if (in.hasToken(JsonToken.VALUE_STRING)) {
+                    out.writeString(masked(in.getText()));
+                } else {
+                    out.copyCurrentEvent(in);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return masked.toString();
+    }
+
+    private synchronized String replaceInPlaces(String text, UnaryOperator<String> replacement) {
+        if (HINTS.stream().noneMatch(text.toLowerCase(Locale.ROOT)::contains)) {
+            return text;
+        }
+        for (Pattern place : PASSWORD_PLACES) {
+            text = replace(place, text, replacement);
+        }
+        return replace(
+                TOKEN_PLACE,
+                text,
+                value ->
+                        isDistinctive(value) || (values.contains(value) && !value.matches("[0-9]+"))
+                                ? replacement.apply(value)
+                                : value);
+    }
+
+    private static String replace(Pattern place, String text, UnaryOperator<String> replacement) {
+        return place.matcher(text)
+                .replaceAll(match ->
+                        Matcher.quoteReplacement(
+                                text.substring(match.start(), match.start(1))
+                                        + replacement.apply(match.group(1))
+                                        + text.substring(match.end(1), match.end())));
+    }
+
+    private String withoutDistinctive(String text) {
+        StringBuilder masked = new StringBuilder();
+        int copied = 0;
+        for (int at = 0; at + MIN_DISTINCTIVE <= text.length(); at = Math.max(at + 1, copied)) {
+            int length = firstCharacters.get(text.charAt(at)) ? secretLength(text, at) : 0;
+            if (length > 0) {
+                masked.append(text, copied, at).append(MASK);
+                copied = at + length;
+            }
+        }
+        return copied == 0 ? text : masked.append(text, copied, text.length()).toString();
+    }
+
+    /// The length of the longest secret at an index, or of what a cut has left of it; 0 if there is none.
+    private int secretLength(String text, int at) {
+        int longest = 0;
+        for (String value :
+                byPrefix.getOrDefault(text.substring(at, at + MIN_DISTINCTIVE), Set.of())) {
+            int length = MIN_DISTINCTIVE;
+            while (text.regionMatches(at + length, value, length, 1)) {
+                length++;
+            }
+            int end = at + length;
+            boolean isCut =
+                    text.startsWith("…", end)
+                            || (end == text.length() && length >= MIN_UNMISTAKABLE);
+            boolean standsOut =
+                    length >= MIN_UNMISTAKABLE || (!isInWord(text, at - 1) && !isInWord(text, end));
+            if ((length == value.length() || isCut) && standsOut && !publicNames.contains(value)) {
+                longest = Math.max(longest, length);
+            }
+        }
+        return longest;
+    }
+
+    private static boolean isInWord(String text, int index) {
+        return index >= 0
+                && index < text.length()
+                && (Character.isLetterOrDigit(text.charAt(index)) || text.charAt(index) == '_');
+    }
+}

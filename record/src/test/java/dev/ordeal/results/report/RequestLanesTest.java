@@ -1,0 +1,77 @@
+package dev.ordeal.results.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RequestLanesTest {
+    @TempDir private Path folder;
+
+    private RequestLanes lanes(TracedRun run) throws IOException {
+        return run.report(folder, "sold twice").requestLanes().orElseThrow();
+    }
+
+    /// The operation of each exchange, with `?` for a guess.
+    private String links(TracedRun run) throws IOException {
+        return run.report(folder, "sold twice").traces().all().stream()
+                .map(span -> span.operation() + (span.isGuess() ? "?" : ""))
+                .collect(Collectors.joining(" "));
+    }
+
+    @Test
+    void aThreadForEachRequestNeedsNoGuess() throws IOException {
+        TracedRun run = new TracedRun(1, 2).withRace(1, 2, "UPDATE 1");
+        assertThat(links(run)).isEqualTo("0 0 1 1 0 1");
+        assertThat(lanes(run).race())
+                .contains(
+                        "#0 and #1 overlapped: both got \"sold=2\" from SELECT event, and then both sent UPDATE event SET sold = 3.");
+        assertThat(lanes(run).lines(4))
+                .element(1)
+                .asString()
+                .endsWith("#1 web → db: SELECT event ⇒ sold=2");
+    }
+
+    @Test
+    void anEventLoopContinuesWhatItReadLastUnlessAnIdSaysOtherwise() throws IOException {
+        TracedRun run = new TracedRun(1, 1).withRace(1, 1, "UPDATE 1");
+        run.query(61, 70, "web", 1, "INSERT orders 'order-0001'", "INSERT 1");
+        assertThat(links(run)).isEqualTo("0 0? 1 1? 0? 1? 0?");
+    }
+
+    @Test
+    void aJobBelongsToTheOperationThatWroteItsId() throws IOException {
+        TracedRun run = new TracedRun(1, 2);
+        run.query(30, 40, "web", 1, "INSERT jobs", "id=7");
+        run.query(31, 41, "web", 2, "INSERT jobs", "id=8");
+        run.query(200, 210, "worker", 3, "UPDATE jobs WHERE id = 7", "UPDATE 1");
+        run.query(211, 220, "worker", 3, "COMMIT", "COMMIT");
+        run.query(221, 230, "worker", 3, "SELECT jobs LIMIT 8", "no rows");
+        assertThat(links(run)).isEqualTo("0 1 0 1 0? 0? -1");
+    }
+
+    @Test
+    void aWriteThatChangedNothingIsNoRace() throws IOException {
+        assertThat(lanes(new TracedRun(1, 2).withRace(1, 2, "UPDATE 0")).race()).isEmpty();
+    }
+
+    @Test
+    void aDamagedFileHasNoLanes() throws IOException {
+        TracedRun run = new TracedRun(1, 2).withRace(1, 2, "UPDATE 1");
+        run.lines.add("{\"sent\":");
+        assertThat(run.report(folder, "sold twice").requestLanes()).isEmpty();
+    }
+
+    @Test
+    void aCredentialFromTheWireIsInNoReport() throws IOException {
+        TracedRun traced = new TracedRun(1, 2);
+        traced.query(30, 40, "web", 1, "SELECT users WHERE id = 't0ken-of-the-buyer'", "no rows");
+        ReportedRun run = traced.report(folder, "t0ken-of-the-buyer bought twice");
+        assertThat(List.of(run.text(), run.brief(), HtmlReport.of(run), JUnitReport.of(run)))
+                .allMatch(text -> text.contains("*** bought twice") && !text.contains("t0ken"));
+    }
+}

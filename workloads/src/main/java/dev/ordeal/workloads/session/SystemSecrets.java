@@ -1,0 +1,35 @@
+package dev.ordeal.workloads.session;
+
+import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.results.record.Secrets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Tells [Secrets#KNOWN] the passwords in the environment and in a system's configuration, before anything about a run is shown.
+public final class SystemSecrets {
+    private static final Set<String> REGISTERED = new HashSet<>();
+
+    private SystemSecrets() {}
+
+    public static synchronized void register(String system) {
+        if (!REGISTERED.add(system)) {
+            return;
+        }
+        System.getenv().forEach(Secrets.KNOWN::addVariable);
+        if (RunOrigin.isDescription(system)) {
+            try {
+                Systems.named(system)
+                        .map(TestedSystem::configuration)
+                        .orElse(List.of())
+                        .forEach(setting ->
+                                Secrets.KNOWN.addVariable(setting.getKey(), setting.getValue()));
+            } catch (InvalidSystemException e) {
+                // A run reports this itself, and a record can be judged without its description.
+                REGISTERED.remove(system);
+            }
+        }
+    }
+}
