@@ -234,6 +234,28 @@ final class TriggersIT {
     }
 
     @Test
+    void aStopAndASilentPowerFailureComeAtTheirEvents() throws IOException {
+        Outcome run =
+                run(
+                        plan(
+                                "rename",
+                                new Strike(0, MILLI, MIDDLE, Faults.named("tcp split"), 1),
+                                new Strike(0, 100 * MILLI, MILLI, Faults.named("stop one"), 1)
+                                        .triggeredBy(new Trigger("fsync new", 1, true)),
+                                at("fsync new", true, "power silent", 300)));
+
+        assertThat(run.history().nemesis(NemesisEvent.FaultProbed.class))
+                .hasSize(3)
+                .allMatch(NemesisEvent.FaultProbed::effective)
+                .anyMatch(probe -> probe.evidence().endsWith("of SIGTERM: exit code 143"));
+        assertThat(run.history().nemesis(NemesisEvent.NodeFailed.class))
+                .noneMatch(NemesisEvent.NodeFailed::hasEnded);
+        assertThat(slowOperations(run))
+                .as("requests that the silent machine did not refuse")
+                .isPositive();
+    }
+
+    @Test
     void aChoreIsEffectiveIfItSucceeds() throws IOException {
         Outcome run =
                 run(
