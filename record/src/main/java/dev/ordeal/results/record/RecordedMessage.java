@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// @param arrivedNanos null if it never arrived
 /// @param fromPort 0 in the simulator, whose messages need no connection
 /// @param bytes 0 for an attempt to connect, and in the simulator
-/// @param trouble `held` or `dropped` by a cut, `refused` or `unread` by the receiver; null if there was none
+/// @param trouble `held` or `dropped` by a cut, `refused` or `unread` by the receiver, `truncated` or `forgotten` by a fault of its connection;
+///     null if there was none
 /// @param text its beginning
 public record RecordedMessage(
         @JsonProperty("sent") long sentNanos,

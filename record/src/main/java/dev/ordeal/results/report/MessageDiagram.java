@@ -130,6 +130,8 @@ record MessageDiagram(String caption, List<String> columns, List<Arrow> arrows, 
                             ? "held by a cut, never arrived"
                             : "held by a cut until " + time(arrived);
             case "dropped" -> "stopped by a cut";
+            case "truncated" -> "arrived in part, then the connection ended";
+            case "forgotten" -> "lost: the other side no longer knew the connection";
             case "refused" -> "refused: nobody listens";
             case "unread" -> "not read: the receiver had closed or ended";
             default -> arrived == null ? "never arrived" : "";

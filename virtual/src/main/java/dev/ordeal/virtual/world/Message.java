@@ -21,6 +21,12 @@ final class Message {
         HELD,
         /// A cut stopped a packet, or an attempt to connect.
         DROPPED,
+        /// Only a part of it arrived before its connection ended.
+        TRUNCATED,
+
+        /// The other side no longer knew its connection.
+        FORGOTTEN,
+
         /// Nobody listened for a connection.
         REFUSED,
         /// The receiver had closed the connection, or had ended.

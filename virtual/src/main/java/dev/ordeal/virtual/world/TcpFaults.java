@@ -117,13 +117,13 @@ public final class TcpFaults {
             small.hits++;
         }
         if (sender.isHalfOpen) {
-            markDropped(message);
+            mark(message, Message.Trouble.FORGOTTEN);
         }
         boolean canBreak =
                 bytes.length > 1 && !sender.isHalfOpen && !sender.isMuted() && !sender.out.delays();
         if (breaking != null && canBreak && random.nextDouble() < breaking.between(0.05, 0.25)) {
             breaking.hits++;
-            markDropped(message);
+            mark(message, Message.Trouble.TRUNCATED);
             sender.sendSegment(ByteBuffer.wrap(bytes, 0, random.nextInt(1, bytes.length)), null);
             sender.out.leaveGap(SEGMENT_GAP_NANOS);
             sender.breakOff(random.nextBoolean());
@@ -135,9 +135,9 @@ public final class TcpFaults {
         }
     }
 
-    private static void markDropped(@Nullable Message message) {
+    private static void mark(@Nullable Message message, Message.Trouble trouble) {
         if (message != null) {
-            message.trouble = Message.Trouble.DROPPED;
+            message.trouble = trouble;
         }
     }
 
