@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,9 +35,9 @@ final class ExploreIT {
     private void ordeal(int exitCode, String command) {
         PrintWriter writer = new PrintWriter(out, true);
         String[] words =
-                (command + " --results DIR/results")
-                        .replace("DIR", directory.toString())
-                        .split(" ", -1);
+                Stream.of((command + " --results DIR/results").split("(?<!\\\\) ", -1))
+                        .map(word -> word.replace("\\ ", " ").replace("DIR", directory.toString()))
+                        .toArray(String[]::new);
         assertThat(Main.commandLine().setOut(writer).setErr(writer).execute(words))
                 .as("%s", out)
                 .isEqualTo(exitCode);
@@ -122,7 +123,7 @@ final class ExploreIT {
                         .replace("\"{data}\"", "\"{data}\", \"{peers:{id}}\""));
         beforeListening("if 'n2' not in sys.argv[3]: print('panic: alone', flush=True)");
 
-        explore(1, "--tries 2 --faults none --shrink 0s --ignore linearizable");
+        explore(1, "--tries 2 --faults none --shrink 0s --ignore linearizable\\ register");
 
         assertThat(out.toString()).contains("VIOLATED: try 1", "panic: alone");
     }
@@ -149,8 +150,10 @@ final class ExploreIT {
         explore(0, options);
         assertThat(out.toString()).contains("VALID: no new violation");
 
-        beforeListening("print('panic: another', flush=True)");
+        ExploredStore.in(directory, CORRECT);
+        beforeListening("print('panic: restarted' if values else 'panic: known', flush=True)");
         explore(1, options);
+        assertThat(out.toString()).containsPattern("\nbug \\w+: .*panic: restarted");
     }
 
     @Test
@@ -169,7 +172,7 @@ final class ExploreIT {
         Path system = ExploredStore.in(directory, "settings: {SAVE: [in-place]}");
         Files.writeString(
                 directory.resolve("suite.yaml"),
-                "budget: 8m\ncampaigns: {search: {explore: register, system: %s, rate: 20, faults: power, runs: 15}}\n"
+                "budget: 8m\ncampaigns: {search: {explore: register, system: %s, rate: 20, faults: power, runs: 15, shrink: 20s}}\n"
                         .formatted(system));
 
         ordeal(1, "nightly DIR/suite.yaml --date 2027-01-01");
