@@ -59,7 +59,7 @@ public record DeclaredCheck(
         return promise.reads(this, history).distinct().toList();
     }
 
-    /// Judges a history that has the reads.
+    /// Judges a history that has the reads, and [exact values][History#hasStrictTypes].
     ///
     /// @param patience how long after healing work may be late; zero: it may not
     public Finding judge(History history, Duration patience) {

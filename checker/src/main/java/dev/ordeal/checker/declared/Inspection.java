@@ -104,12 +104,21 @@ public final class Inspection {
     List<String> wanted(Map<String, Object> values) {
         return check.where().values().stream()
                 .map(template -> Cells.fill(template, values))
+                .map(Inspection::withoutTrailingZeros)
                 .toList();
     }
 
     /// The texts of a row that `where` compares.
     List<String> compared(JsonNode row) {
-        return check.where().keySet().stream().map(pointer -> Cells.text(row.at(pointer))).toList();
+        return check.where().keySet().stream()
+                .map(pointer -> Cells.text(row.at(pointer)))
+                .map(Inspection::withoutTrailingZeros)
+                .toList();
+    }
+
+    /// The history has the price 12.50 as 12.5.
+    private static String withoutTrailingZeros(String text) {
+        return text.matches("-?\\d+\\.\\d+") ? text.replaceFirst("\\.?0+$", "") : text;
     }
 
     /// Reports what no later work can excuse.

@@ -70,6 +70,14 @@ public final class Histories {
         return read(file, Formats.JSONL, Import.USUAL.withUnit(TimeUnits.NANOSECONDS));
     }
 
+    /// The same with each value as it was recorded: no text is taken for a number, and no number for a text.
+    public static History readWrittenExactly(Path file) {
+        return read(
+                file,
+                Formats.JSONL,
+                Import.USUAL.withUnit(TimeUnits.NANOSECONDS).withStrictTypes(true));
+    }
+
     /// Reads a history in the given format, with its usual settings.
     public static History read(Path file, HistoryFormat format) {
         return read(file, format, format.usual());

@@ -56,4 +56,10 @@ public final class HistoryInMemory implements HistoryLog {
     public History history() {
         return builder.build();
     }
+
+    /// The same as [Histories#readWrittenExactly] reads it.
+    public History exactHistory() {
+        builder.columns.how = builder.columns.how.withStrictTypes(true);
+        return builder.build();
+    }
 }

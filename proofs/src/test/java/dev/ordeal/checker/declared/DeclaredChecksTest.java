@@ -149,7 +149,7 @@ class DeclaredChecksTest {
                             -1);
                 }
             }
-            return log.history();
+            return log.exactHistory();
         }
 
         private List<Map<String, Object>> select(DeclaredCheck.Read read) {

@@ -62,7 +62,7 @@ final class CpuLimit implements AutoCloseable {
                                 + plan.spec().time().toSeconds() / 10.0
                                 + plan.plan().strikes().size() / 6.0
                                 + plan.plan().arrivals().size() / 200.0
-                                + Patience.of(plan.spec()).longest().toMinutes() / 5.0);
+                                + Patience.of(plan).longest().toMinutes() / 5.0);
     }
 
     /// Watches the next run of this JVM until it is closed.

@@ -200,7 +200,7 @@ public final class Session {
         isAdapted = true;
         writeFacts(originNanos);
         Folders.write(directory.plan(), PlanJson.write(scenario));
-        UserChecks.write(directory, scenario.spec());
+        UserChecks.write(directory, scenario);
         RunOrigin.write(directory.path(), scenario.spec());
     }
 
@@ -215,7 +215,7 @@ public final class Session {
         try (HistoryWriter history = new HistoryWriter(directory.history())) {
             adaptTo(cluster, originNanos);
             Runner runner = runner(scenario, cluster, history, originNanos);
-            if (!Patience.of(scenario.spec()).ofPrograms().isZero()) {
+            if (!Patience.of(scenario).ofPrograms().isZero()) {
                 runner.readForChecksOf(
                         scenario, draft -> UserChecks.runPrograms(directory, draft::writeTo));
             }

@@ -122,7 +122,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
         directory.write(
                 Session.facts(judged, 0, OffsetDateTime.now(ZoneId.systemDefault()), "", List.of())
                         .inSearch());
-        UserChecks.write(directory, plan.spec());
+        UserChecks.write(directory, plan);
         RecordDigests.write(directory);
         RunRecord record = JudgedRun.record(directory);
         History history = record.history();

@@ -29,10 +29,14 @@ public record Patience(Duration ofDeclared, Duration ofPrograms) {
 
     private static final int TRIES_PER_LONGEST_WAIT = 64;
 
-    public static Patience of(RunSpec spec) {
+    public static Patience of(Scenario plan) {
+        return of(plan.spec(), plan.rules());
+    }
+
+    private static Patience of(RunSpec spec, RunRules rules) {
         FinalChecks checks = spec.finalChecks();
         boolean isVirtual = spec.cluster().isVirtual();
-        Duration bound = isVirtual ? IN_VIRTUAL_TIME : IN_REAL_TIME;
+        Duration bound = isVirtual && !rules.isImpatient() ? IN_VIRTUAL_TIME : IN_REAL_TIME;
         return new Patience(
                 checks.mayWait() && !checks.declared().isEmpty() ? bound : Duration.ZERO,
                 programsMayMissWork(spec) && (isVirtual || checks.lastOnlyRead())
@@ -50,7 +54,9 @@ public record Patience(Duration ofDeclared, Duration ofPrograms) {
     public static Optional<String> whyNone(RunSpec spec) {
         return Optional.of(
                         "check programs cannot wait for late work in real time, because an operation of the end may change something: set settle, or use --cluster virtual")
-                .filter(why -> programsMayMissWork(spec) && of(spec).ofPrograms.isZero());
+                .filter(why ->
+                        programsMayMissWork(spec)
+                                && of(spec, RunRules.DEFAULT).ofPrograms.isZero());
     }
 
     public Duration longest() {
@@ -65,7 +71,7 @@ public record Patience(Duration ofDeclared, Duration ofPrograms) {
                         .filter(own -> !own.last().isEmpty() || !own.checks().declared().isEmpty())
                         .map(OwnLoad::settle)
                         .orElse(Duration.ZERO);
-        Duration planned = Collections.min(List.of(rules.settle(), of(spec).longest()));
+        Duration planned = Collections.min(List.of(rules.settle(), of(spec, rules).longest()));
         return Collections.max(List.of(described, planned));
     }
 
@@ -81,14 +87,27 @@ public record Patience(Duration ofDeclared, Duration ofPrograms) {
         Duration waited = plan.rules().settle();
         return READS.stream()
                 .filter(time -> time.compareTo(waited) > 0 && time.compareTo(IN_REAL_TIME) >= 0)
-                .filter(time -> time.compareTo(of(plan.spec()).ofPrograms) <= 0)
+                .filter(time -> time.compareTo(of(plan).ofPrograms) <= 0)
                 .findFirst()
                 .map(time -> plan.withRules(plan.rules().withSettle(time)));
     }
 
+    /// The same plan with a short wait for late work, which is much cheaper to run; empty if its wait is short already.
+    public static Optional<Scenario> shortened(Scenario plan) {
+        Duration settle = Collections.min(List.of(plan.rules().settle(), IN_REAL_TIME));
+        return of(plan).longest().compareTo(IN_REAL_TIME) > 0
+                ? Optional.of(plan.withRules(plan.rules().withSettle(settle).withImpatience(true)))
+                : Optional.empty();
+    }
+
+    /// A [#shortened] plan that waits for late work as usual.
+    public static Scenario restored(Scenario plan) {
+        return plan.withRules(plan.rules().withImpatience(false));
+    }
+
     /// A duplicate can come late too, so some tries of a search wait before they read.
     public static Scenario inTry(long index, Scenario plan) {
-        if ((index + 1) % TRIES_PER_WAIT != 0 || of(plan.spec()).longest().isZero()) {
+        if ((index + 1) % TRIES_PER_WAIT != 0 || of(plan).longest().isZero()) {
             return plan;
         }
         boolean isLongest = (index + 1) % TRIES_PER_LONGEST_WAIT == TRIES_PER_LONGEST_WAIT / 4;

@@ -74,6 +74,9 @@ public final class PlanJson {
     /// kind of disk, no timing and no triggers. Version 5 has no rules, and lists all demands.
     private static final int MIN_VERSION = 2;
 
+    /// The rules that a plan has only if they differ from the default.
+    private static final List<String> OPTIONAL_RULES = List.of("settle", "isImpatient");
+
     /// The settings of nodes that came with version 4.
     private static final List<String> ADDED = List.of("maxSessions", "segmentBytes");
 
@@ -344,8 +347,12 @@ public final class PlanJson {
         }
         if (scenario.rules().equals(RunRules.DEFAULT)) {
             tree.remove("rules");
-        } else if (scenario.rules().settle().isZero()) {
-            tree.withObjectProperty("rules").remove("settle");
+        } else {
+            ObjectNode defaults = JSON.valueToTree(RunRules.DEFAULT);
+            ObjectNode rules = tree.withObjectProperty("rules");
+            OPTIONAL_RULES.stream()
+                    .filter(rule -> rules.path(rule).equals(defaults.path(rule)))
+                    .forEach(rules::remove);
         }
         return tree;
     }
@@ -407,7 +414,8 @@ public final class PlanJson {
         plan.putIfAbsent("generatedDemands", NullNode.instance);
         plan.putIfAbsent("rules", JSON.valueToTree(RunRules.DEFAULT));
         if (plan.path("rules") instanceof ObjectNode rules) {
-            rules.putIfAbsent("settle", JSON.valueToTree(Duration.ZERO));
+            ObjectNode defaults = JSON.valueToTree(RunRules.DEFAULT);
+            OPTIONAL_RULES.forEach(rule -> rules.putIfAbsent(rule, defaults.path(rule)));
         }
         if (plan.path("spec") instanceof ObjectNode spec) {
             OptionsJson.complete(spec);

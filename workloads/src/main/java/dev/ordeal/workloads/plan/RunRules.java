@@ -12,11 +12,13 @@ import java.util.stream.Stream;
 /// @param allowedFailures the expected failures of nodes, as texts or patterns of [LogRules]
 /// @param startTimeout how long the nodes may take to start; they get more time while they make progress
 /// @param settle a longer pause before the reads of the end, for a description that has no `settle`; zero: none
+/// @param isImpatient whether it waits for late work only as long as a run in real time; set while a plan is shrunk
 public record RunRules(
         List<String> ignoredChecks,
         List<String> allowedFailures,
         Duration startTimeout,
-        Duration settle) {
+        Duration settle,
+        boolean isImpatient) {
     public static final RunRules DEFAULT =
             new RunRules(List.of(), List.of(), ClusterSpec.START_TIMEOUT);
 
@@ -28,25 +30,31 @@ public record RunRules(
 
     public RunRules(
             List<String> ignoredChecks, List<String> allowedFailures, Duration startTimeout) {
-        this(ignoredChecks, allowedFailures, startTimeout, Duration.ZERO);
+        this(ignoredChecks, allowedFailures, startTimeout, Duration.ZERO, false);
     }
 
     /// Adds checks to the ignored ones.
     public RunRules ignoring(List<String> checks) {
-        return new RunRules(union(ignoredChecks, checks), allowedFailures, startTimeout, settle);
+        return new RunRules(
+                union(ignoredChecks, checks), allowedFailures, startTimeout, settle, isImpatient);
     }
 
     /// Adds failures to the allowed ones.
     public RunRules allowing(List<String> failures) {
-        return new RunRules(ignoredChecks, union(allowedFailures, failures), startTimeout, settle);
+        return new RunRules(
+                ignoredChecks, union(allowedFailures, failures), startTimeout, settle, isImpatient);
     }
 
     public RunRules withStartTimeout(Duration timeout) {
-        return new RunRules(ignoredChecks, allowedFailures, timeout, settle);
+        return new RunRules(ignoredChecks, allowedFailures, timeout, settle, isImpatient);
     }
 
     public RunRules withSettle(Duration pause) {
-        return new RunRules(ignoredChecks, allowedFailures, startTimeout, pause);
+        return new RunRules(ignoredChecks, allowedFailures, startTimeout, pause, isImpatient);
+    }
+
+    RunRules withImpatience(boolean impatient) {
+        return new RunRules(ignoredChecks, allowedFailures, startTimeout, settle, impatient);
     }
 
     private static List<String> union(List<String> first, List<String> second) {

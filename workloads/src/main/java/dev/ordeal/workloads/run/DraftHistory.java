@@ -52,6 +52,6 @@ public final class DraftHistory {
     public History history() {
         HistoryInMemory copy = new HistoryInMemory();
         writeTo(copy);
-        return copy.history();
+        return copy.exactHistory();
     }
 }

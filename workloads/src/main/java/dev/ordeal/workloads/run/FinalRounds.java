@@ -43,7 +43,7 @@ final class FinalRounds {
         draft = recorder.beginDraft();
         declared = plan.spec().finalChecks().declared();
         ignored = plan.rules().ignoredChecks();
-        patience = Patience.of(plan.spec());
+        patience = Patience.of(plan);
     }
 
     /// @param waited the pause since healing

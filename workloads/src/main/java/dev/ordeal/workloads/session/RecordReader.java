@@ -90,7 +90,10 @@ final class RecordReader {
             historyDamages.add("history.jsonl was changed after the run");
         }
         try {
-            History read = Histories.readWritten(file);
+            History read =
+                    UserChecks.hasDeclared(directory)
+                            ? Histories.readWrittenExactly(file)
+                            : Histories.readWritten(file);
             boolean shortened = state == State.CUT || state == State.TORN;
             if (shortened && read.hasEnded()) {
                 historyDamages.add("lines of history.jsonl are missing");

@@ -17,6 +17,7 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -70,8 +71,9 @@ public record UserChecks(
         }
     }
 
-    public static void write(RunDirectory directory, RunSpec spec) {
-        write(directory, spec.checkPrograms(), spec.finalChecks().declared(), Patience.of(spec));
+    public static void write(RunDirectory directory, Scenario plan) {
+        RunSpec spec = plan.spec();
+        write(directory, spec.checkPrograms(), spec.finalChecks().declared(), Patience.of(plan));
     }
 
     static void write(
@@ -93,6 +95,10 @@ public record UserChecks(
 
     private static Stream<UserChecks> read(RunDirectory directory) {
         return StoredJson.find(directory.path().resolve(FILE), UserChecks.class).stream();
+    }
+
+    static boolean hasDeclared(RunDirectory directory) {
+        return read(directory).flatMap(UserChecks::declaredChecks).findAny().isPresent();
     }
 
     static List<Check> of(RunDirectory directory) {

@@ -10,6 +10,7 @@ import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.execute.Session;
+import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.session.Failure;
@@ -157,8 +158,29 @@ public final class Triage {
         return shrink(plan, bug, Executor.of(plan).parallelism());
     }
 
+    /// Candidates would spend most of their time waiting for lost work. So they first get a short wait, and only the result the whole one.
     Optional<Shrunk> shrink(Scenario plan, @Nullable BugId bug, int threads) {
         Cancellation deadline = interrupt.orAfter(shrinkingTime);
+        return Patience.shortened(plan)
+                .flatMap(impatient -> shrink(impatient, bug, threads, deadline))
+                .flatMap(Triage::withWholeWait)
+                .or(() -> shrink(plan, bug, threads, deadline));
+    }
+
+    /// Empty if the work was only late.
+    private static Optional<Shrunk> withWholeWait(Shrunk shrunk) {
+        Scenario plan = Patience.restored(shrunk.scenario());
+        boolean mayHaveGivenUp =
+                shrunk.outcome().simulatedNanos()
+                        >= Patience.of(shrunk.scenario()).longest().toNanos();
+        Outcome outcome =
+                mayHaveGivenUp ? Try.of(plan, Executor.of(plan)).outcome() : shrunk.outcome();
+        return Violation.of(shrunk.violation().bug(), plan, outcome.judgement())
+                .map(violation -> new Shrunk(violation, outcome, shrunk.runs(), shrunk.end()));
+    }
+
+    private Optional<Shrunk> shrink(
+            Scenario plan, @Nullable BugId bug, int threads, Cancellation deadline) {
         Executor executor = Executor.of(plan, deadline);
         Outcome first = Try.of(plan, executor).outcome();
         if (first.wasCutBy(Outcome.Cause.CANCELLED)) {

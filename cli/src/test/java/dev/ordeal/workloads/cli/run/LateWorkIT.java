@@ -5,15 +5,24 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.workloads.cli.Main;
+import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.triage.Shrunk;
+import dev.ordeal.workloads.triage.Triage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Declared checks and check programs on a service that books its jobs late, never or twice.
 final class LateWorkIT {
@@ -71,10 +80,44 @@ final class LateWorkIT {
         assertThat(ordeal(0, "check DIR/results/latest")).contains("submit operations was found");
     }
 
+    /// Other histories take the text "3.50" for the number 3.5.
+    @Test
+    void aKeptValueIsLookedUpAsItCame() throws IOException {
+        describe(
+                "0",
+                """
+                  stamp: {http: "POST /jobs/{n}.50", values: {n: 1..9}, keep: {job: /job}}
+                checks:
+                  by id: {each: stamp, http: "GET /jobs/{job}"}
+                  in a list: {each: stamp, http: GET /ledger, where: {/job: "{job}"}}
+                """);
+        Path file = directory.resolve("ordeal.yaml");
+        Files.writeString(file, Files.readString(file).replace("/jobs/{value}", "/jobs/any"));
+        assertThat(ordeal(0, RUN + "virtual")).contains("stamp operations was found");
+    }
+
     @Test
     void workThatIsLaterThanTheBoundIsLost() throws IOException {
         describe("5000", DECLARED);
         assertThat(ordeal(1, RUN + "virtual")).contains("was not found (after waiting 70 min)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300, false", "5000, true"})
+    void shrinkingTellsLateFromLost(String delay, boolean isLost) throws IOException {
+        describe(delay, DECLARED);
+        ordeal(isLost ? 1 : 0, RUN + "virtual");
+        Scenario plan =
+                PlanJson.read(Files.readString(directory.resolve("results/latest/plan.json")));
+        Optional<Shrunk> shrunk =
+                new Triage(directory, new Cancellation())
+                        .shrinking(4, Duration.ofHours(1))
+                        .shrink(plan, null);
+        assertThat(shrunk.isPresent()).isEqualTo(isLost);
+        shrunk.ifPresent(smallest -> {
+            assertThat(smallest.scenario().rules()).isEqualTo(plan.rules());
+            assertThat(smallest.outcome().verdict().sentence()).endsWith("(after waiting 70 min)");
+        });
     }
 
     @Test
