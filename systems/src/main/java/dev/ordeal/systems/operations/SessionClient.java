@@ -37,8 +37,10 @@ final class SessionClient {
             Operation operation, Call call, Variables variables, Duration timeout) {
         Set<String> needed = call.variables();
         boolean needsLogin =
-                call instanceof SqlCall
-                        ? !Collections.disjoint(needed, sessions.rules.sessionValues())
+                call instanceof SqlCall sql
+                        ? !Collections.disjoint(
+                                Variables.namesIn(String.join(" ", sql.statements())),
+                                sessions.rules.sessionValues())
                         : !variables.areOfSetup();
         Optional<String> failure = needsLogin ? login(timeout).ensure() : Optional.empty();
         variables.put(Variables.CLIENT, session.client);
