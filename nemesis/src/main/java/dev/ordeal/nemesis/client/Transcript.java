@@ -5,7 +5,6 @@ import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.Result;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -107,8 +106,8 @@ public final class Transcript {
         return List.copyOf(entries);
     }
 
-    /// The tokens and cookies that the entries contain, the longest first, since one may be part of another.
+    /// The tokens and cookies that the entries contain.
     public synchronized List<String> secrets() {
-        return secrets.stream().sorted(Comparator.comparingInt(String::length).reversed()).toList();
+        return List.copyOf(secrets);
     }
 }

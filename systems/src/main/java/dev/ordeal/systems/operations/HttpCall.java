@@ -166,7 +166,7 @@ public record HttpCall(
                 body.asText(), type.contains("urlencoded") ? HttpCall::inUrl : Variables::text);
     }
 
-    static String inUrl(@Nullable Object value) {
+    private static String inUrl(@Nullable Object value) {
         return URLEncoder.encode(Variables.text(value), StandardCharsets.UTF_8).replace("+", "%20");
     }
 

@@ -72,7 +72,6 @@ record RequestLog(Transcript transcript) {
     private void addSecret(String secret) {
         if (secret.length() >= Session.MIN_SECRET_LENGTH) {
             transcript.addSecret(secret);
-            transcript.addSecret(HttpCall.inUrl(secret));
         }
     }
 }

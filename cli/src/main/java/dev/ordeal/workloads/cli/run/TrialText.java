@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.run;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.client.Transcript;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.run.Trial;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.PrintWriter;
@@ -17,6 +18,9 @@ final class TrialText {
     TrialText(Trial.Report report, boolean isRaw) {
         this.report = report;
         this.isRaw = isRaw;
+        if (!isRaw) {
+            report.secrets().forEach(Secrets.KNOWN::add);
+        }
     }
 
     void printEntries(PrintWriter out) {
@@ -59,9 +63,6 @@ final class TrialText {
     }
 
     private String masked(String text) {
-        return isRaw
-                ? text
-                : report.secrets().stream()
-                        .reduce(text, (masked, secret) -> masked.replace(secret, "***"));
+        return isRaw ? text : Secrets.KNOWN.masked(text);
     }
 }

@@ -18,6 +18,7 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Trial;
+import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.sim.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -109,6 +110,9 @@ public final class TryCommand extends OrdealCommand {
                         .withRules(RunRules.DEFAULT.withStartTimeout(startTimeout));
         Path nodes = results.folder().resolve("last-try/nodes");
         out().printf("starting %s with --cluster %s%n", tested.name(), spec.cluster().word());
+        if (!isRaw) {
+            SystemSecrets.register(system);
+        }
         Cancellation cancellation = new Cancellation();
         Interrupt handler = Interrupt.stopping("", cancellation::cancel, out());
         Trial.Report report;
