@@ -68,6 +68,13 @@ public record DeclaredCheck(
         return inspection.finding(valid, waits ? patience : Duration.ZERO);
     }
 
+    /// Whether a check has read all it needs, and is undecided only because the load did too little. That hides no violation.
+    public static boolean hadNothingToCheck(Finding finding) {
+        return finding.verdict()
+                .sentence()
+                .startsWith(finding.check() + Inspection.NOTHING_TO_CHECK);
+    }
+
     /// A single read, or one for each key.
     Stream<Read> wholeReads(History history) {
         if (!source.isPerKey) {

@@ -69,7 +69,7 @@ public record Each(String operation) implements Promise {
                         .filter(call -> call.outcome() == Outcome.OK)
                         .toList();
         if (acknowledged.isEmpty()) {
-            inspection.undecided("no " + operation + " was acknowledged");
+            inspection.nothingToCheck("no " + operation + " was acknowledged");
         } else if (acknowledged.stream()
                 .anyMatch(call -> identity(call, names).size() < names.size())) {
             inspection.undecided(

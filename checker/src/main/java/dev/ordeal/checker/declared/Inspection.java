@@ -18,9 +18,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// One check at work on one history: the answers to its reads, and what it has found so far.
 public final class Inspection {
+    static final String NOTHING_TO_CHECK = " had nothing to check: ";
+
     /// Of pieces of evidence of one kind, and of operations for one row.
     private static final int MAX_SHOWN = 3;
 
@@ -33,6 +36,7 @@ public final class Inspection {
     private final List<Evidence> wrong = new ArrayList<>();
     private final List<Evidence> missing = new ArrayList<>();
     private final List<String> doubts = new ArrayList<>();
+    private @Nullable String whyEmpty;
     private long firstReadNanos = Long.MAX_VALUE;
 
     /// The rows of an answered read or operation.
@@ -149,20 +153,29 @@ public final class Inspection {
         doubts.add(why);
     }
 
+    void nothingToCheck(String why) {
+        whyEmpty = why;
+    }
+
     /// The operations whose values a row has. They illustrate a violation, and decide nothing.
     Stream<Operation> originsOf(JsonNode row, String query) {
         return RowOrigins.of(row, query, history).limit(MAX_SHOWN);
+    }
+
+    private Verdict withoutEvidence(String valid) {
+        if (!doubts.isEmpty()) {
+            return new Verdict.Undecided(check.name() + ": " + doubts.getFirst());
+        }
+        return whyEmpty == null
+                ? new Verdict.Valid(valid)
+                : new Verdict.Undecided(check.name() + NOTHING_TO_CHECK + whyEmpty);
     }
 
     Finding finding(String valid, Duration patience) {
 
         List<Evidence> evidence = Stream.concat(wrong.stream(), missing.stream()).toList();
         if (evidence.isEmpty()) {
-            Verdict verdict =
-                    doubts.isEmpty()
-                            ? new Verdict.Valid(valid)
-                            : new Verdict.Undecided(check.name() + ": " + doubts.getFirst());
-            return new Finding(check.name(), verdict, Map.of());
+            return new Finding(check.name(), withoutEvidence(valid), Map.of());
         }
         return new LateWork(history, firstReadNanos, patience)
                 .finding(check.name(), evidence, missing::contains);

@@ -51,7 +51,7 @@ public record Unique(List<String> pointers, String resultsOf) implements Promise
         }
         int rows = answers.stream().mapToInt(answer -> answer.rows().size()).sum();
         if (rows == 0) {
-            inspection.undecided("there was no row to compare");
+            inspection.nothingToCheck("there was no row to compare");
         }
         return "no duplicate in " + Cells.rowCount(rows);
     }

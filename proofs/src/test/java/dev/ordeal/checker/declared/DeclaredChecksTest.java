@@ -203,6 +203,8 @@ class DeclaredChecksTest {
                     .as("early: %s", run)
                     .isEqualTo(mayBeLate ? "undecided" : expected);
             assertThat(LateWork.pending(List.of(finding)).isPresent()).isEqualTo(mayBeLate);
+            assertThat(DeclaredCheck.hadNothingToCheck(finding))
+                    .isEqualTo(expected.equals("undecided"));
 
             if (!reads.isEmpty()) {
                 History unread = run.history(reads, PATIENCE, random.nextInt(reads.size()));
@@ -210,6 +212,8 @@ class DeclaredChecksTest {
                         .as("unread: %s", run)
                         .isNotEqualTo("valid")
                         .isIn("undecided", expected);
+                assertThat(DeclaredCheck.hadNothingToCheck(check.judge(unread, PATIENCE)))
+                        .isFalse();
             }
         }
         assertThat(verdicts.get("valid")).isGreaterThan(HISTORIES / 10);

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.plan;
 
+import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
@@ -287,8 +288,7 @@ public record RunSpec(
             checks.add("rising revisions");
         }
         checks.add(cluster == ClusterKind.SIM ? "invariants" : "nodes");
-        checkPrograms().forEach(program -> checks.add(program.name()));
-        finalChecks().declared().forEach(check -> checks.add(check.name()));
+        checks.addAll(userChecks());
         return checks;
     }
 
@@ -310,6 +310,14 @@ public record RunSpec(
                 .map(cluster::running)
                 .map(it -> it.services(nodes))
                 .orElseGet(() -> Services.numbered(nodes, List.of()));
+    }
+
+    /// The names of the user's programs and declared checks.
+    public List<String> userChecks() {
+        return Stream.concat(
+                        checkPrograms().stream().map(CheckProgram::name),
+                        finalChecks().declared().stream().map(DeclaredCheck::name))
+                .toList();
     }
 
     public FinalChecks finalChecks() {

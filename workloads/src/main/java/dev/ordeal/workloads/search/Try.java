@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.search;
 
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -64,6 +65,7 @@ public record Try(Scenario plan, Outcome outcome) {
         }
         return outcome.judgement().findings().stream()
                 .filter(finding -> finding.verdict() instanceof Verdict.Undecided)
+                .filter(finding -> !DeclaredCheck.hadNothingToCheck(finding))
                 // Of the checks of a cancelled run, only that of the logs does not need its end.
                 .filter(finding ->
                         wasCancelled()

@@ -79,7 +79,7 @@ public record BugId(String system, String check, String symptom, FaultClass need
 
     private static Set<String> independentChecks(Scenario plan) {
         Set<String> checks = new HashSet<>(Set.of(NODES, "test commands"));
-        plan.spec().checkPrograms().forEach(program -> checks.add(program.name()));
+        checks.addAll(plan.spec().userChecks());
         return checks;
     }
 

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.night;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -101,11 +102,10 @@ final class Turn {
         Optional<Finding> unchecked =
                 judgement.findings().stream()
                         .filter(finding -> finding.verdict() instanceof Verdict.Undecided)
+                        .filter(finding -> !DeclaredCheck.hadNothingToCheck(finding))
                         .filter(finding ->
                                 finding.check().equals(BugId.NODES)
-                                        || plan.spec().checkPrograms().stream()
-                                                .anyMatch(check ->
-                                                        check.name().equals(finding.check())))
+                                        || plan.spec().userChecks().contains(finding.check()))
                         .findFirst();
         if (unchecked.isPresent() && doubtedChecks.add(unchecked.get().check())) {
             doubt(command + ": " + unchecked.get().verdict().sentence());
