@@ -78,7 +78,16 @@ final class ApplicationPlannerTest {
     /// Draws whole generations, and tells the search that every strike took effect.
     private List<Scenario> tries(GuidedPlans search, int count, ExitCode result) {
         Calibration calibration =
-                new Calibration(50 * MILLI, 60, 2, SECOND, 0, List.of(), List.of(), replicated);
+                new Calibration(
+                        50 * MILLI,
+                        60,
+                        2,
+                        SECOND,
+                        0,
+                        List.of(),
+                        List.of("api"),
+                        List.of(),
+                        replicated);
         List<Scenario> plans = new ArrayList<>();
         while (plans.size() < count) {
             for (Scenario plan :

@@ -21,12 +21,14 @@ import dev.ordeal.workloads.search.strategy.Weights;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -34,6 +36,7 @@ import java.util.stream.Collectors;
 /// operation.
 ///
 /// @param wakeUpsPerSecond how often a timer woke one of its threads, which is the price of idle time
+/// @param callers the services that spoke first to another service during the load
 /// @param completed the services that ended before the load, such as a migration
 /// @param replicated the services with three nodes or more that send messages to each other
 public record Calibration(
@@ -43,12 +46,14 @@ public record Calibration(
         long startNanos,
         long wakeUpsPerSecond,
         List<Cause> causes,
+        List<String> callers,
         List<String> completed,
         List<String> replicated)
         implements Serializable {
     /// Until a survey has reached its end.
     public static final Calibration ASSUMED =
-            new Calibration(20 * MILLI, 20, 2, SECOND, 20, List.of(), List.of(), List.of());
+            new Calibration(
+                    20 * MILLI, 20, 2, SECOND, 20, List.of(), List.of(), List.of(), List.of());
 
     /// What slow links may add to an operation, and slow disks again. A healthy stack has no timeouts that short.
     private static final long MAX_ADDED_NANOS = 100 * MILLI;
@@ -94,11 +99,30 @@ public record Calibration(
                 loadNanos,
                 wakeUps * SECOND / Math.max(SECOND, history.endNanos()),
                 causes,
+                callers(events, services, loadNanos),
                 completed(history, services, sites.keySet()),
                 services.all().stream()
                         .filter(service -> replicates(service, events))
                         .map(Service::name)
                         .toList());
+    }
+
+    private static List<String> callers(List<Event> events, Services services, long loadNanos) {
+        Map<String, String> serviceOf = Site.servicesByNode(services);
+        Set<List<String>> directions = new HashSet<>();
+        Set<String> callers = new TreeSet<>();
+        for (Event event : events) {
+            String from = serviceOf.get(event.machine());
+            String to = serviceOf.get(event.peer());
+            if (from != null
+                    && to != null
+                    && event.nanos() >= loadNanos
+                    && !directions.contains(List.of(to, from))) {
+                directions.add(List.of(from, to));
+                callers.add(from);
+            }
+        }
+        return List.copyOf(callers);
     }
 
     private static boolean replicates(Service service, List<Event> events) {

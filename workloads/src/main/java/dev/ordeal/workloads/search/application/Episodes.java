@@ -161,7 +161,10 @@ public final class Episodes {
             latestBegin = begin;
         }
         boolean isBrief =
-                column.restarts() && !isIdle && rng.percent(Weights.IMMEDIATE_RESTART_PERCENT);
+                column == GridFault.FORGOTTEN_CONNECTIONS
+                        || (column.restarts()
+                                && !isIdle
+                                && rng.percent(Weights.IMMEDIATE_RESTART_PERCENT));
         long duration = addStrike(cell, begin, isBrief ? MILLI : scale.draw(rng));
         long late = begin + duration - Math.max(duration / 20, 2 * LATER_BURST * gap);
         if (late > latestBegin && !isIdle) {

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.search.application;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.application.GridFault.Stage;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public final class Grid {
     private final Set<Site> rare = new HashSet<>();
 
     private final Map<Combination, Integer> timesPlanned = new LinkedHashMap<>();
+    private List<String> callers = List.of();
     private int turns;
     private int pairTries;
 
@@ -79,9 +81,12 @@ public final class Grid {
         }
     }
 
-    /// Leaves out a service that no fault can hit, because it ends before the load.
-    public void remove(String service) {
-        timesPlanned.keySet().removeIf(cell -> cell.site().service().equals(service));
+    /// Learns who calls, and leaves out the services that end before the load.
+    public void calibrate(Calibration calibration) {
+        callers = calibration.callers();
+        timesPlanned
+                .keySet()
+                .removeIf(cell -> calibration.completed().contains(cell.site().service()));
     }
 
     public List<Combination> combinations() {
@@ -100,8 +105,8 @@ public final class Grid {
         if (turn >= LATEST_TURN_OF_POWER && turn % 4 == 0 && isOpen(Stage.POWER)) {
             return powerFailures(rng);
         }
-        // After two tries, many mild combinations share the turns with the next stage.
-        if (isOpen(Stage.MILD) && (turn < 2 || turn % 3 == 1 || !isOpen(Stage.SINGLE))) {
+        // After the first try, the remaining mild combinations share the turns with the next stage.
+        if (isOpen(Stage.MILD) && (turn % 5 == 0 || !isOpen(Stage.SINGLE))) {
             return take(queue(Stage.MILD, rng), MILD_PER_TRY);
         }
         if (isOpen(Stage.SINGLE)) {
@@ -162,17 +167,35 @@ public final class Grid {
     private List<Combination> queue(Stage stage, Rng rng) {
         List<Combination> cells = of(stage);
         Collections.shuffle(cells, rng.random());
-        cells.sort(
-                Comparator.comparingInt(this::round)
-                        .thenComparing(cell -> cell.site().onlyReads()));
+        Comparator<Combination> urgency =
+                Comparator.comparingInt(this::round).thenComparing(cell -> !isPromising(cell));
+        cells.sort(urgency);
         Map<String, Integer> lengths = new HashMap<>();
         Map<Combination, Integer> places = new HashMap<>();
         cells.forEach(
                 cell -> places.put(cell, lengths.merge(cell.site().service(), 1, Integer::sum)));
-        cells.sort(
-                Comparator.comparingInt(this::round)
-                        .thenComparingInt(cell -> places.getOrDefault(cell, 0)));
+        cells.sort(urgency.thenComparingInt(cell -> places.getOrDefault(cell, 0)));
         return cells;
+    }
+
+    /// Most bugs of applications lie between two calls of one request or job, or in the retry after a lost response.
+    private boolean isPromising(Combination cell) {
+        Site site = cell.site();
+        GridFault column = cell.column();
+        return !site.onlyReads()
+                && switch (site.kind()) {
+                    case CALL ->
+                            column != GridFault.PARTITION
+                                    && column != GridFault.POWER
+                                    && (site.event().startsWith(Event.CALL)
+                                            || callers.contains(site.service()));
+                    case REPLY -> column == GridFault.LATE_MESSAGE || column == GridFault.PARTITION;
+                    case IDLE ->
+                            column == GridFault.FORGOTTEN_CONNECTIONS || column == GridFault.POWER;
+                    case DISK, ANSWER -> column == GridFault.POWER;
+                    case LOAD -> false;
+                    case EVERYWHERE -> true;
+                };
     }
 
     private int round(Combination cell) {

@@ -102,7 +102,7 @@ final class ApplicationPlanner {
         measured.timers().forEach(timer -> timers.add(timer.nanos()));
         if (index == 0 && measured.calibration() != null) {
             calibration = measured.calibration();
-            calibration.completed().forEach(grid::remove);
+            grid.calibrate(calibration);
         }
         if (assignments.get(index).kind == Kind.FAILOVER
                 && seen.outageNanos() > MIN_FAILOVER_NANOS + 4 * calibration.operationNanos()) {

@@ -141,7 +141,10 @@ public final class Weights {
 
     // Episodes
     public static final int QUIET_TIME_PERCENT = 15;
-    public static final int AFTER_EVENT_PERCENT = 50;
+
+    /// After one call is before the next, so an even draw would miss a quarter of the gaps between calls.
+    public static final int AFTER_EVENT_PERCENT = 85;
+
     public static final int LEADING_OPERATION_PERCENT = 35;
 
     private Weights() {}
