@@ -41,6 +41,7 @@ final class Conversation {
     private final List<Decoded> announced = new ArrayList<>();
 
     private int bytesAhead;
+    private boolean isPartlyWritten;
 
     /// The last exchange whose response the server has begun to write.
     private @Nullable Exchange replying;
@@ -114,15 +115,26 @@ final class Conversation {
         if (isClient) {
             decodeAhead(bytes);
             bytesAhead -= bytes.length;
-            accept(announced);
-            announced.clear();
+            isPartlyWritten = bytesAhead > 0;
+            if (!isPartlyWritten) {
+                acceptAnnounced();
+            }
         } else {
+            // The server may answer the first requests of a pipeline after a short write.
+            if (isPartlyWritten) {
+                acceptAnnounced();
+            }
             replying = mainUnanswered();
             accept(decoder.decode(false, bytes));
         }
         while (!isDecoded() && !unanswered.isEmpty()) {
             unanswered.remove().response = NOT_DECODED;
         }
+    }
+
+    private void acceptAnnounced() {
+        accept(announced);
+        announced.clear();
     }
 
     void read(boolean isClient, int count) {

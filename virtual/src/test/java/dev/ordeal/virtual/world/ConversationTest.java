@@ -69,7 +69,7 @@ final class ConversationTest {
         assertThat(name(client, MULTI + INCR)).isEqualTo("call INCR seat:#");
         assertThat(recorded()).isEmpty();
         client.write(UTF_8.encode(MULTI));
-        client.write(UTF_8.encode(INCR));
+        assertThat(write(client, INCR)).isEqualTo("call INCR seat:#");
         assertThat(recorded()).hasSize(2);
     }
 
