@@ -79,11 +79,15 @@ public final class Secrets {
                             "(?i)(?:" + PASSWORD + ")(?:" + ASSIGNED + "|: | ')" + VALUE,
                             "(?i)(?:identified by '|(?:requirepass|masterauth|--password) +(?:\\$\\d+ +)?|authorization: \\w+ )"
                                     + VALUE,
-                            "(?:^AUTH|send (?i:(?:hello )?auth)) ([^<\"\\n]*[^<\"\\s])",
+                            "^AUTH (.+)",
                             "(?i)\\$4  auth  \\$\\d+  (.+?)(?=  \\*\\d|$)",
                             "^p\\.{3}.(.+)")
                     .map(Pattern::compile)
                     .toList();
+
+    /// An event is named after the first words of its message, which may be parts of a password.
+    private static final Pattern AUTH_EVENT =
+            Pattern.compile("(send (?i:(?:hello )?auth) )[^<\"\\n]+(?= <|\")");
 
     /// Group 1 is a token, unless it is short or a number, as a fencing token is.
     private static final Pattern TOKEN_PLACE =
@@ -194,6 +198,7 @@ public final class Secrets {
         if (HINTS.stream().noneMatch(text.toLowerCase(Locale.ROOT)::contains)) {
             return text;
         }
+        text = AUTH_EVENT.matcher(text).replaceAll("$1" + MASK);
         for (Pattern place : PASSWORD_PLACES) {
             text = replace(place, text, replacement);
         }
