@@ -73,11 +73,21 @@ final class BriefReport {
         Evidence piece = Findings.evidence(finding).getFirst();
         List<Integer> operations = piece.operations().stream().distinct().sorted().toList();
         int skipped = Math.max(0, operations.size() - MAX_OPERATIONS);
+        // Traced calls tell more than log lines.
+        List<String> calls =
+                run.requestLanes()
+                        .filter(lanes -> !operations.isEmpty())
+                        .map(lanes ->
+                                lanes.lines(
+                                        Math.max(0, maxLines - 1 - operations.size() + skipped)))
+                        .orElse(List.of());
         List<String> rows =
-                TextReport.rows(
-                        run.history(),
-                        operations.subList(skipped, operations.size()),
-                        piece.nodeFacts());
+                new ArrayList<>(
+                        TextReport.rows(
+                                run.history(),
+                                operations.subList(skipped, operations.size()),
+                                piece.nodeFacts()));
+        rows.addAll(operations.size() - skipped, calls);
         if (rows.isEmpty()) {
             return List.of();
         }

@@ -7,6 +7,7 @@ import static dev.ordeal.results.report.Descriptions.span;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.record.Mentions;
+import dev.ordeal.results.record.RecordedExchange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 /// Looks in the calls between services for what commonly breaks an application, and describes what concerns the evidence.
 final class CallPatterns {
     private static final int MAX_QUOTE = 90;
+    private static final int MAX_QUOTED_OPERATIONS = 5;
 
     /// No timeout is assumed to be shorter.
     private static final long LATE_NANOS = 50_000_000;
@@ -34,7 +36,7 @@ final class CallPatterns {
 
     CallPatterns(ReportedRun run, FirstViolation violation) {
         this.run = run;
-        evidence = violation.lastOperations();
+
         visibleNanos = violation.atNanos;
         calls = ServiceCalls.of(run);
         byOperation =
@@ -43,6 +45,19 @@ final class CallPatterns {
                         .collect(
                                 Collectors.groupingBy(
                                         ServiceCall::operation, TreeMap::new, Collectors.toList()));
+        // A check of the database quotes a row, and does not know the operation that made it.
+        String sentence = violation.findings.getFirst().verdict().sentence();
+        Stream<Operation> quoted =
+                operationsWithCalls()
+                        .filter(operation ->
+                                operation.argument() instanceof String value
+                                        && sentence.contains("\"" + value + "\""));
+        evidence =
+                Stream.concat(
+                                violation.lastOperations().stream(),
+                                quoted.limit(MAX_QUOTED_OPERATIONS))
+                        .distinct()
+                        .toList();
     }
 
     private List<ServiceCall> callsOf(Operation operation) {
@@ -53,7 +68,7 @@ final class CallPatterns {
         return byOperation.keySet().stream().map(run.history()::operation);
     }
 
-    /// A service ended in the middle of a request.
+    /// A service ended in the middle of a request, or gave it up at a call without a response.
     Optional<String> interrupted(List<Timeline.Strike> strikes) {
         return evidence.stream()
                 .filter(operation -> operation.outcome() != Outcome.OK)
@@ -63,13 +78,45 @@ final class CallPatterns {
                                         !strike.ending().isEmpty()
                                                 && strike.fromNanos() <= run.endOf(operation))
                                 .flatMap(strike -> interrupted(operation, strike).stream()))
-                .findFirst();
+                .findFirst()
+                .or(() ->
+                        evidence.stream()
+                                .flatMap(operation -> givenUp(operation).stream())
+                                .findFirst());
+    }
+
+    private Optional<String> givenUp(Operation operation) {
+        List<ServiceCall> made = callsOf(operation);
+        if (operation.outcome() == Outcome.OK
+                || made.isEmpty()
+                || made.getLast().answeredNanos() != Operation.NEVER) {
+            return Optional.empty();
+        }
+        ServiceCall last = made.getLast();
+        return usualNext(operation, last)
+                .map(next ->
+                        "%s got no response to its %s to %s, and made no further call for %s. A successful %s goes on with %s to %s.%s"
+                                .formatted(
+                                        last.from(),
+                                        quoted(last),
+                                        last.to(),
+                                        named(operation),
+                                        operation.f(),
+                                        quoted(next.name()),
+                                        next.to(),
+                                        caveat(last)));
     }
 
     private Optional<String> interrupted(Operation operation, Timeline.Strike strike) {
         List<ServiceCall> made =
                 callsOf(operation).stream()
                         .filter(call -> strike.nodes().contains(call.from()))
+                        // What a restarted service sends may have been guessed to belong to the
+                        // request that it lost.
+                        .filter(call ->
+                                !call.isGuess()
+                                        || call.sentNanos() <= strike.fromNanos()
+                                        || strike.kind().equals("stop"))
                         .toList();
         if (made.isEmpty() || made.getLast().sentNanos() > strike.fromNanos()) {
             return Optional.empty();
@@ -87,7 +134,7 @@ final class CallPatterns {
                                                         : "anything",
                                                 next.to(),
                                                 operation.f(),
-                                                quoted(next.request())))
+                                                quoted(next.name())))
                         .orElse("");
         return Optional.of(
                 "%s %s during %s, after its %s to %s%s.%s"
@@ -95,7 +142,7 @@ final class CallPatterns {
                                 last.from(),
                                 strike.ending().replace("were", "was"),
                                 named(operation),
-                                quoted(last.request()),
+                                quoted(last),
                                 last.to(),
                                 missing,
                                 caveat(last)));
@@ -135,12 +182,18 @@ final class CallPatterns {
                                 .max(
                                         Comparator.comparingLong(other ->
                                                 other.answeredNanos() - other.sentNanos()));
-                if (abandoned.isPresent()) {
+                if (abandoned.isPresent() && mayLieUnread(earlier.getFirst(), call.sentNanos())) {
                     return Optional.of(reuse(operation, call, abandoned.get(), earlier.getFirst()));
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /// A client that pipelines its requests reads each response promptly. Only of a decoded connection does the record know when.
+    private static boolean mayLieUnread(ServiceCall call, long atNanos) {
+        return call.decoded() == null
+                || (call.handledNanos() < atNanos - LATE_NANOS && call.answeredNanos() > atNanos);
     }
 
     /// Whether its operation had ended or had sent it again before a late response came. A prompt one may belong to a pipeline.
@@ -164,9 +217,9 @@ final class CallPatterns {
                 .formatted(
                         call.from(),
                         call.to(),
-                        quoted(abandoned.request()),
+                        quoted(abandoned),
                         span(abandoned.answeredNanos() - abandoned.sentNanos()),
-                        quoted(call.request()),
+                        quoted(call),
                         named(operation),
                         quoted(previous.response()),
                         quoted(call.response()),
@@ -180,7 +233,7 @@ final class CallPatterns {
     Optional<String> repeated(List<Timeline.Strike> strikes) {
         List<ServiceCall> related =
                 calls.stream()
-                        .filter(call -> call.sentNanos() <= visibleNanos)
+                        .filter(call -> call.mayWrite() && call.sentNanos() <= visibleNanos)
                         .filter(call ->
                                 evidence.stream()
                                         .anyMatch(operation ->
@@ -214,7 +267,7 @@ final class CallPatterns {
                         "%s sent %s to %s, %s, and %s sent the same request again %s later.%s"
                                 .formatted(
                                         first.from(),
-                                        quoted(first.request()),
+                                        quoted(first),
                                         first.to(),
                                         why.get(),
                                         first.from().equals(second.from()) ? "then" : second.from(),
@@ -280,12 +333,12 @@ final class CallPatterns {
                                                         quoted(early.response()),
                                                         early.to(),
                                                         named(fast),
-                                                        quoted(change.request()),
+                                                        quoted(change),
                                                         change.to(),
-                                                        quoted(passed.request()),
+                                                        quoted(passed),
                                                         passed.to(),
                                                         late.to(),
-                                                        quoted(late.request()),
+                                                        quoted(late),
                                                         slow.index(),
                                                         caveat(early, change, passed, late))))
                 .findFirst();
@@ -305,6 +358,13 @@ final class CallPatterns {
         return Stream.of(quoted).anyMatch(ServiceCall::isGuess)
                 ? " (Calls were matched to operations by values and times.)"
                 : "";
+    }
+
+    private static String quoted(ServiceCall call) {
+        RecordedExchange decoded = call.decoded();
+        return decoded == null
+                ? quoted(call.request())
+                : "`" + decoded.brief(MAX_QUOTE).replace('`', '"') + "`";
     }
 
     private static String quoted(String text) {

@@ -39,6 +39,9 @@ record Cause(String lead, List<String> faults, List<String> observations) {
         List<String> observations =
                 Stream.of(
                                 power.unsyncedWrite(violation),
+                                run.requestLanes()
+                                        .flatMap(RequestLanes::race)
+                                        .map(race -> race.endsWith(".") ? race : race + "."),
                                 calls.interrupted(strikes),
                                 calls.reusedConnection()
                                         .or(() -> new LocalAnswers(run).sentence(violation)),

@@ -64,10 +64,10 @@ public final class HtmlReport {
 
     static String heading(RunFacts facts) {
         List<String> kinds = facts.faultKinds().stream().sorted().toList();
-        return "%s on %s nodes (%s), %s faults, %s"
+        return "%s on %s (%s), %s faults, %s"
                 .formatted(
                         facts.workload(),
-                        facts.nodes(),
+                        Descriptions.plural(facts.nodes(), "node"),
                         RunFacts.clusterWord(facts.cluster()),
                         kinds.isEmpty() ? "no" : String.join(", ", kinds),
                         Descriptions.chosen(facts.timeNanos()));

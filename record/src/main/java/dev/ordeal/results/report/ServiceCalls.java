@@ -3,7 +3,9 @@ package dev.ordeal.results.report;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.Mentions;
+import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RecordedMessage;
+import dev.ordeal.results.trace.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,6 +42,16 @@ final class ServiceCalls {
     /// In the order in which they were sent.
     static List<ServiceCall> of(ReportedRun run) {
         List<ServiceCall> calls = new ServiceCalls(run).undecoded();
+        for (Span span : run.traces().all()) {
+            RecordedExchange exchange = span.exchange();
+            boolean isCall = exchange.role() == RecordedExchange.Role.CALL || exchange.failed();
+            if (isCall
+                    && exchange.isDecoded()
+                    && isService(run, exchange.from())
+                    && !run.traces().isForwarded(span)) {
+                calls.add(ServiceCall.of(span));
+            }
+        }
         calls.sort(Comparator.comparingLong(ServiceCall::sentNanos));
         return calls;
     }
@@ -76,7 +88,8 @@ final class ServiceCalls {
                             sent.sentNanos(),
                             response.map(ServiceCalls::reply).orElse(null),
                             operation(request),
-                            true));
+                            true,
+                            null));
         }
         return calls;
     }
@@ -123,8 +136,13 @@ final class ServiceCalls {
 
     private boolean isUndecodedRequest(RecordedMessage message) {
         return message.fromPort() > message.toPort()
-                && run.messages().nodes().contains(message.from())
-                && !REPLICA.matcher(message.from()).matches();
+                && isService(run, message.from())
+                && !run.traces().covers(message);
+    }
+
+    /// Replicas repeat and reorder their messages by design.
+    private static boolean isService(ReportedRun run, String machine) {
+        return run.messages().nodes().contains(machine) && !REPLICA.matcher(machine).matches();
     }
 
     /// Negative unless exactly one operation fits.

@@ -8,8 +8,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RecordedMessage;
+import dev.ordeal.results.trace.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,8 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
 
     private static final int EVIDENCE_MESSAGES = 60;
     private static final int MAX_TEXT = 600;
+    private static final int MAX_REQUEST = 400;
+    private static final String NOISE = "noise";
     private static final long LATE_NANOS = 20_000_000;
 
     /// @param to the receiver of a message; otherwise empty
@@ -79,7 +84,12 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
         NavigableSet<Long> moments = run.moments;
         all.add(faults(run), 200_000, moments, "fault event", "history.jsonl");
         all.add(states(run), 200_000, moments, "node event", "nodes/*/events.jsonl");
-        all.add(messages(run), 1_200_000, moments, "message", "nodes/messages.jsonl");
+        all.add(
+                Stream.concat(messages(run), exchanges(run)),
+                1_200_000,
+                moments,
+                "message",
+                "nodes/messages.jsonl");
         all.add(logs(run), 600_000, moments, "log line", "nodes/*/node.log");
         all.add(disks(run), 200_000, moments, "disk call", "nodes/*/disk.jsonl");
         all.rows.sort(Comparator.comparingLong(Row::at));
@@ -114,7 +124,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
     }
 
     private void noteGaps(ReportedRun run) {
-        if (run.messages().gap() >= 0) {
+        if (run.messages().gap() >= 0 || run.traces().leftOut() > 0) {
             leftOut.add(
                     "The record itself lacks the messages from the middle of this long run, so shrink it.");
         }
@@ -212,6 +222,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
 
     private static Stream<Row> messages(ReportedRun run) {
         Set<String> nodes = MessageDiagram.nodes(run.messages());
+        boolean isTraced = run.requestLanes().isPresent();
         Set<RecordedMessage> chosen = new HashSet<>();
         run.violation()
                 .filter(violation -> violation.hasMoment)
@@ -224,6 +235,7 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
                                                 EVIDENCE_MESSAGES)
                                         .around(violation)));
         return run.messages().all().stream()
+                .filter(message -> message.trouble() != null || !run.traces().covers(message))
                 .map(message ->
                         new Row(
                                 message.sentNanos(),
@@ -233,7 +245,52 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
                                 BINARY.matcher(MessageDiagram.text(message)).replaceAll("…"),
                                 trouble(message),
                                 null,
-                                chosen.contains(message)));
+                                !isTraced && chosen.contains(message)));
+    }
+
+    /// A decoded request and its response stand for their messages.
+    private static Stream<Row> exchanges(ReportedRun run) {
+        Set<Integer> evidence =
+                run.violation().stream()
+                        .flatMap(violation -> violation.operations.stream())
+                        .map(Operation::index)
+                        .collect(Collectors.toSet());
+        List<Row> rows = new ArrayList<>();
+        for (Span span : run.traces().all()) {
+            RecordedExchange exchange = span.exchange();
+            String kind = exchange.isNoise() ? NOISE : "message";
+            String from = machine(exchange.from());
+            String guess =
+                    span.isGuess() && span.operation() >= 0
+                            ? " (probably for #" + span.operation() + ")"
+                            : "";
+            Integer operation = span.operation() < 0 ? null : span.operation();
+            boolean isEvidence = !exchange.isNoise() && evidence.contains(span.operation());
+            rows.add(
+                    new Row(
+                            exchange.sentNanos(),
+                            kind,
+                            from,
+                            exchange.to(),
+                            exchange.brief(MAX_REQUEST) + guess,
+                            exchange.response() == null ? "no response" : "",
+                            operation,
+                            isEvidence));
+            Long answered = exchange.answeredNanos();
+            if (answered != null) {
+                rows.add(
+                        new Row(
+                                answered,
+                                kind,
+                                exchange.to(),
+                                from,
+                                exchange.briefResponse(MAX_REQUEST),
+                                exchange.receivedNanos() == null ? "never read" : "",
+                                operation,
+                                isEvidence));
+            }
+        }
+        return rows.stream();
     }
 
     private static String machine(String name) {

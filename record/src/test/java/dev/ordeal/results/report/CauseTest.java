@@ -210,10 +210,24 @@ final class CauseTest {
         operation(30, 40, "api", "write", 2, "'type':'info'");
         call(31, 32, 9, "db", "PUT k 2", "OK");
         strike(33, "kill", "api");
+        call(45, 46, 7, "db", "WARM k", "OK");
         read(50, 60, "api", 2);
         assertThat(brief("no job", 1, 2))
                 .contains(
                         "api was killed during #1 (write k = 2), after its `PUT k 2` to db, before it sent anything to queue.");
+    }
+
+    @Test
+    void aCallWithoutAResponseNamesTheCallThatDidNotFollow() throws IOException {
+        write(10, 20, "api", 1);
+        call(11, 12, 9, "db", "PUT k 1", "OK");
+        call(13, 14, 8, "queue", "PUSH k 1", "OK");
+        operation(30, 40, "api", "write", 2, "'type':'info'");
+        message(31, "api", 9, "db", 1, "PUT k 2");
+        assertThat(brief("no job", 1))
+                .contains(
+                        "api got no response to its `PUT k 2` to db",
+                        "goes on with `PUSH` to queue");
     }
 
     @Test
@@ -231,6 +245,49 @@ final class CauseTest {
         call(501, 502, 9, "db", "GET k", "2");
         assertThat(brief("mixed up", 1))
                 .contains("reused it for `GET k` of #1", "The previous response on it was `FIRST`");
+    }
+
+    @Test
+    void aPipelinedConnectionIsNotReused() throws IOException {
+        write(10, 100, "api", 1);
+        read(500, 510, "api", 2);
+        Files.createDirectories(folder.resolve("nodes/api"));
+        Files.createDirectories(folder.resolve("nodes/db"));
+        for (long lateResponseRead : List.of(301L, 503L)) {
+            Files.write(
+                    new RunDirectory(folder).requests(),
+                    List.of(
+                            exchange("ordeal", "api", "PUT /k 1", 11, 98, 99),
+                                    exchange("api", "db", "SET k 1", 12, 300, lateResponseRead),
+                            exchange("ordeal", "api", "GET /k", 501, 508, 509),
+                                    exchange("api", "db", "GET k", 502, 504, 505)));
+            assertThat(brief("mixed up", 1).contains("reused it for `GET k`"))
+                    .isEqualTo(lateResponseRead > 502);
+        }
+    }
+
+    /// Each machine has one thread, numbered by the length of its name.
+    private static String exchange(
+            String from, String to, String request, long sent, long answered, long received) {
+        return StoredJson.JSON
+                .createObjectNode()
+                .put("protocol", to.equals("api") ? "http" : "resp")
+                .put("from", from)
+                .put("fromPort", 9)
+                .put("to", to)
+                .put("toPort", 1)
+                .put("name", request)
+                .put("request", request)
+                .put("response", "OK")
+                .put("sentBy", from.length())
+                .put("receivedBy", from.length())
+                .put("readBy", to.length())
+                .put("answeredBy", to.length())
+                .put("sent", sent * MILLI)
+                .put("read", sent * MILLI)
+                .put("answered", answered * MILLI)
+                .put("received", received * MILLI)
+                .toString();
     }
 
     @Test

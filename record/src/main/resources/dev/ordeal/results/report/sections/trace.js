@@ -1,7 +1,7 @@
 (body, data, page) => {
   const { run, el, svg, at, count, plural, clip, operations, core, view, redraws, choice, choose, OUTCOMES } = page;
   const STEP = 300, LANE = 16, MAX_LANES = 12;
-  const KINDS = { operation: "operations", message: "messages", log: "logs", disk: "disk", fault: "faults", node: "node states" };
+  const KINDS = { operation: "operations", message: "messages", noise: "handshakes and polling", log: "logs", disk: "disk", fault: "faults", node: "node states" };
 
   const rows = operations.flatMap((o) => {
     const row = { kind: "operation", node: o.node, operation: o.index, evidence: core.has(o) };
@@ -18,7 +18,7 @@
   const search = el("input", { id: "by-text", type: "search", placeholder: "words (press /)" });
   const hasEvidence = run.findings.some((finding) => finding.state === "violated") && rows.some((row) => row.evidence);
   const onlyEvidence = el("input", { id: "only-evidence", type: "checkbox", checked: hasEvidence });
-  const kinds = new Map(Object.keys(KINDS).filter((kind) => rows.some((row) => row.kind === kind)).map((kind) => [kind, el("input", { id: "show-" + kind, type: "checkbox", checked: true })]));
+  const kinds = new Map(Object.keys(KINDS).filter((kind) => rows.some((row) => row.kind === kind)).map((kind) => [kind, el("input", { id: "show-" + kind, type: "checkbox", checked: kind !== "noise" })]));
   const controls = el("div", { class: "controls" }, el("label", {}, "Service ", service), el("label", {}, "Text ", search),
     [...kinds].map(([kind, box]) => el("label", {}, box, " " + KINDS[kind])), hasEvidence ? el("label", {}, onlyEvidence, " only the evidence") : null);
   controls.addEventListener("input", (event) => {

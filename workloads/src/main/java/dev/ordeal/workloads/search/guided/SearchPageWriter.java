@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Counts what the tries of a search have tested, and keeps its [SearchPage] up to date.
@@ -216,6 +217,14 @@ final class SearchPageWriter {
         Map<String, SearchPage.Count> everywhere =
                 tested.struck().getOrDefault(EVERYWHERE, Map.of());
         Set<String> nodes = new TreeSet<>(tested.struck().keySet());
+        if (nodes.stream().anyMatch(node -> node.matches("n\\d+"))) {
+            // Also those that no fault has hit.
+            summary.reach()
+                    .nodeCounts()
+                    .forEach(count ->
+                            IntStream.rangeClosed(1, count)
+                                    .forEach(number -> nodes.add("n" + number)));
+        }
         if (nodes.size() > 1) {
             nodes.remove(EVERYWHERE);
         } else if (nodes.isEmpty()) {
