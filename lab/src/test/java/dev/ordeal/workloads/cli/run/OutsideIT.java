@@ -73,6 +73,21 @@ final class OutsideIT {
     }
 
     @Test
+    void aSearchFindsTheDoubleChargeAndTheKeyPreventsIt() throws Exception {
+        describe("checks: {charged once: {unique: /order, in: charges}}");
+
+        assertThat(
+                        ordeal(
+                                "explore operations --system ordeal.yaml --tries 30 --budget 14m --shrink 0s --seed 1"))
+                .contains("charged once", "outside l")
+                .endsWith("exit code 1");
+
+        describe("environment: {KEY: sent}");
+        assertThat(ordeal(RUN + "--faults outside --time 12s --seed 1")).endsWith("exit code 0");
+        assertThat(calls()).contains("\"replayed\":true");
+    }
+
+    @Test
     void otherClustersAndUnknownRoutesAreRefused() throws Exception {
         assertThat(ordeal(RUN + "--cluster docker"))
                 .contains("outside needs --cluster virtual")
