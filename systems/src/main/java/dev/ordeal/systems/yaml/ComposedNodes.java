@@ -8,6 +8,8 @@ import dev.ordeal.nemesis.system.TestedSystem.Port;
 import dev.ordeal.systems.compose.ComposeFile;
 import dev.ordeal.systems.fetch.Commands;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The nodes of a compose file, which are started for a run and removed afterwards. The next run removes those of a killed one.
 final class ComposedNodes extends ForeignNodes {
     private static final String PROJECT = "ordeal-run-";
+    private static final int CONNECT_MILLIS = 300;
     private static final Duration SHORT = Duration.ofSeconds(20);
     private static final Duration LONG = Duration.ofMinutes(10);
 
@@ -37,6 +40,7 @@ final class ComposedNodes extends ForeignNodes {
 
     private final String project = PROJECT + ProcessHandle.current().pid();
     private final Map<NodeId, String> containers = new ConcurrentHashMap<>();
+    private final Map<Address, Address> reachedAt = new ConcurrentHashMap<>();
     private List<String> compose = List.of("docker", "compose");
 
     ComposedNodes(ComposeSection compose, Path here, List<Port> ports) {
@@ -165,8 +169,28 @@ final class ComposedNodes extends ForeignNodes {
         return ComposedServices.read(files, without);
     }
 
-    /// A port of any service: where it is published, or else at the container's own address, which a Linux host reaches.
+    /// A port of any service. Asking Docker may take longer than an operation, so the last answer counts while something listens there.
     Address address(String service, int port) throws IOException {
+        Address inside = new Address(service, port);
+        Address address = reachedAt.get(inside);
+        if (address == null || !accepts(address)) {
+            address = lookUp(service, port);
+            reachedAt.put(inside, address);
+        }
+        return address;
+    }
+
+    private static boolean accepts(Address address) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /// Where the port is published, or else at the container's own address, which a Linux host reaches.
+    private Address lookUp(String service, int port) throws IOException {
         String container =
                 docker(
                                 "ps",
