@@ -14,5 +14,4 @@ operations:
   read: {http: "GET /profiles/{key}", absent: [404], fail: [503], weight: 4, at: end}
   orders: {http: "GET /orders/{key}", fail: [503], at: end}
   ledger: {http: "GET /ledgers/{key}", fail: [503], at: end}
-settle: 2m
 checks: {promises: [./check]}
