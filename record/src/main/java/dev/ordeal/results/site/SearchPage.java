@@ -4,6 +4,7 @@ import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
 import java.io.IOException;
 import java.io.Serializable;
@@ -119,8 +120,11 @@ public record SearchPage(
     ///
     /// @throws RecordException if it cannot be written
     public void write(Path directory) {
-        StoredJson.write(directory.resolve(SUMMARY), this);
         try {
+            StoredJson.write(
+                    directory.resolve(SUMMARY),
+                    StoredJson.JSON.readTree(
+                            Secrets.KNOWN.maskedJson(StoredJson.JSON.writeValueAsString(this))));
             Map<String, String> parts =
                     Map.of(
                             "NAME",
