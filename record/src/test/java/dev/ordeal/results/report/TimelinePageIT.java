@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.page.Browser;
 import dev.ordeal.results.page.BrowserTab;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,5 +134,24 @@ final class TimelinePageIT {
         assertThat(tab.texts(ROWS)).contains("set x v2").doesNotContain("#0 ends: ok");
         tab.press("Escape");
         assertThat(tab.texts(ROWS)).contains("idle", "#0 ends: ok");
+    }
+
+    @Test
+    void aHundredThousandMessagesMakeABoundedPageThatSaysWhatItLeftOut(@TempDir Path folder)
+            throws IOException {
+        String late =
+                "{\"sent\":1900000000,\"from\":\"n2\",\"fromPort\":1,\"to\":\"n3\",\"toPort\":2,\"bytes\":160,\"text\":\"%s\"}\n"
+                        .formatted("<".repeat(160));
+        TimelineRowsTest.log(folder, "n1", 0, Collections.nCopies(1_000, "語<".repeat(200)));
+        String page =
+                HtmlReport.of(
+                        MessageDiagramTest.run(
+                                folder, MessageDiagramTest.MESSAGES + late.repeat(99_992)));
+        assertThat(page.getBytes(StandardCharsets.UTF_8).length).isLessThan(5_000_000);
+        assertThat(page)
+                .contains(
+                        "\"text\":\"copy x v2\"",
+                        " of 100,000 messages, those furthest",
+                        " of 1,000 log lines");
     }
 }

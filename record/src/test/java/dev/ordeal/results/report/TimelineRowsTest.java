@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -56,23 +55,5 @@ final class TimelineRowsTest {
                 .contains("n3 quiet", "n1 at 950")
                 .doesNotContain("n1 at 8000")
                 .doesNotHaveDuplicates();
-    }
-
-    @Test
-    void aHundredThousandMessagesMakeABoundedPageThatSaysWhatItLeftOut() throws IOException {
-        String late =
-                "{\"sent\":1900000000,\"from\":\"n2\",\"fromPort\":1,\"to\":\"n3\",\"toPort\":2,\"bytes\":160,\"text\":\"%s\"}\n"
-                        .formatted("<".repeat(160));
-        log(folder, "n1", 0, Collections.nCopies(1_000, "語<".repeat(200)));
-        String page =
-                HtmlReport.of(
-                        MessageDiagramTest.run(
-                                folder, MessageDiagramTest.MESSAGES + late.repeat(99_992)));
-        assertThat(page.getBytes(StandardCharsets.UTF_8).length).isLessThan(5_000_000);
-        assertThat(page)
-                .contains(
-                        "\"text\":\"copy x v2\"",
-                        " of 100,000 messages, those furthest",
-                        " of 1,000 log lines");
     }
 }
