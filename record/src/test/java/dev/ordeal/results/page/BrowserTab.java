@@ -195,14 +195,8 @@ public final class BrowserTab implements AutoCloseable {
 
     @Override
     public void close() {
-        List<ProcessHandle> children = process.descendants().toList();
-        // SIGTERM first, so that it removes its temporary files.
-        process.toHandle().destroy();
-        process.onExit()
-                .completeOnTimeout(process, 30, TimeUnit.SECONDS)
-                .join()
-                .toHandle()
-                .destroyForcibly();
-        children.forEach(ProcessHandle::destroyForcibly);
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.toHandle().destroyForcibly();
+        process.onExit().join();
     }
 }
