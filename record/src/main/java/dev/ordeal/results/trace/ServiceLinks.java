@@ -66,6 +66,8 @@ final class ServiceLinks {
     }
 
     private final Set<Integer> eventLoops = new HashSet<>();
+    private final Map<Integer, Long> firstNanosByThread = new HashMap<>();
+    private final Map<Integer, Long> lastNanosByThread = new HashMap<>();
     private final Map<String, List<Served>> openByService = new HashMap<>();
     private final Map<Integer, @Nullable Served> currentByThread = new HashMap<>();
     private final Map<Integer, Served> servedByCall = new HashMap<>();
@@ -90,6 +92,10 @@ final class ServiceLinks {
                 Comparator.comparingLong((Moment moment) -> moment.step.nanos())
                         .thenComparing(Moment::action));
         ServiceLinks links = new ServiceLinks();
+        for (Moment moment : moments) {
+            links.firstNanosByThread.putIfAbsent(moment.step.thread(), moment.step.nanos());
+            links.lastNanosByThread.put(moment.step.thread(), moment.step.nanos());
+        }
         links.findEventLoops(moments);
         moments.forEach(links::follow);
         return links.parents;
@@ -138,6 +144,7 @@ final class ServiceLinks {
 
     private void send(RecordedExchange call, Step sent) {
         Set<Served> candidates = new LinkedHashSet<>(open(call.from(), sent.nanos()));
+        candidates.removeIf(served -> diedBefore(sent.thread(), served));
         Served current = currentByThread.get(sent.thread());
         if (current != null && current.answeredNanos >= sent.nanos()) {
             if (current.read.thread() == sent.thread() && !eventLoops.contains(sent.thread())) {
@@ -163,6 +170,14 @@ final class ServiceLinks {
                             .toList();
             link(call, best, !twins.equals(List.of(best)));
         }
+    }
+
+    /// Whether a request was never answered, and its reader was last seen before this thread appeared, as after a restart.
+    private boolean diedBefore(int thread, Served served) {
+        return thread >= 0
+                && served.answeredNanos == Long.MAX_VALUE
+                && lastNanosByThread.getOrDefault(served.read.thread(), 0L)
+                        < firstNanosByThread.getOrDefault(thread, 0L);
     }
 
     /// Whether a call only passes a request on, as a proxy does.

@@ -55,6 +55,15 @@ final class RequestLanesTest {
     }
 
     @Test
+    void aRestartedServiceDoesNotContinueTheRequestThatDiedWithIt() throws IOException {
+        TracedRun run = new TracedRun(1, 2);
+        run.lines.replaceAll(line -> line.replaceFirst("\"answered\":\\d+,", ""));
+        run.query(30, 40, "web", 1, "INSERT jobs", "INSERT 1");
+        run.query(200, 210, "web", 3, "UPDATE settings", "UPDATE 1");
+        assertThat(links(run)).isEqualTo("0 1 0 -1");
+    }
+
+    @Test
     void aWriteThatChangedNothingIsNoRace() throws IOException {
         assertThat(lanes(new TracedRun(1, 2).withRace(1, 2, "UPDATE 0")).race()).isEmpty();
     }
