@@ -79,8 +79,9 @@ final class OutsideIT {
         assertThat(
                         ordeal(
                                 "explore operations --system ordeal.yaml --tries 30 --budget 14m --shrink 0s --seed 1"))
-                .contains("charged once", "outside l")
+                .contains("VIOLATED: charged once")
                 .endsWith("exit code 1");
+        assertThat(calls()).contains("\"fault\":\"lost\"");
 
         describe("environment: {KEY: sent}");
         assertThat(ordeal(RUN + "--faults outside --time 12s --seed 1")).endsWith("exit code 0");
