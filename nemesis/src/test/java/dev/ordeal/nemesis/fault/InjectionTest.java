@@ -91,7 +91,7 @@ final class InjectionTest {
     @Test
     void withoutAKnownLeaderNobodyIsHitInItsPlace() {
         List<Fault> atTheLeader = Faults.all().stream().filter(Fault::aimsAtTheLeader).toList();
-        assertThat(atTheLeader).hasSize(12);
+        assertThat(atTheLeader).hasSize(13);
         for (Fault fault : atTheLeader) {
             assertThat(resolve(fault, nodes(5), Optional.empty(), 1)).isEmpty();
         }
