@@ -8,6 +8,8 @@ import dev.ordeal.workloads.cli.Main;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.FaultClass;
 import dev.ordeal.workloads.triage.Shrunk;
 import dev.ordeal.workloads.triage.Triage;
 import java.io.IOException;
@@ -159,5 +161,17 @@ final class LateWorkIT {
                                 1,
                                 "explore operations --faults pause --tries 4 --shrink 0s --seed 1 --system DIR/ordeal.yaml --results DIR/results"))
                 .contains("is there 2 times");
+    }
+
+    @Test
+    void aKnownBugThatEndsTheWaitingHidesNoLostWork() throws IOException {
+        describe(
+                "5000",
+                DECLARED + "  hasty: {each: submit, http: \"GET /jobs/{value}\", wait: false}");
+        String explore =
+                "explore operations --faults none --tries 1 --shrink 0s --seed 1 --system DIR/ordeal.yaml --results DIR/results --known ";
+
+        assertThat(ordeal(1, explore + new BugId("jobs", "hasty", "lost", FaultClass.NONE).id()))
+                .contains("it is the known bug", "(after waiting 70 min)");
     }
 }

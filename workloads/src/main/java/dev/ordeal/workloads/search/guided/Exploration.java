@@ -150,7 +150,8 @@ public final class Exploration {
                 new Search.Listener<TryResult>() {
                     @Override
                     public boolean accept(TryResult result) {
-                        if (result.bugs().stream().anyMatch(seenBugs::needsTriage)) {
+                        if (result.bugs().stream().anyMatch(seenBugs::needsTriage)
+                                || !result.maskingChecks().isEmpty()) {
                             waiting.add(result);
                             return false;
                         }
@@ -167,10 +168,23 @@ public final class Exploration {
         return waiting;
     }
 
-    /// Triages the bugs of a try up to the first that is new. The others will show again.
     private void triageAndRecord(TryResult result, Duration time) throws InterruptedException {
-        Observation seen = result.observation();
         List<Discovery> discoveries = new ArrayList<>();
+        Observation seen =
+                result.bugs().isEmpty()
+                        ? result.observation()
+                        : triageBugs(violatedPlan(result), result, time, discoveries);
+        record(result, seen, discoveries);
+    }
+
+    /// Triages the bugs of a try up to the first that is new. The others will show again. If all are known and may have masked another, the
+    /// plan runs again without their checks.
+    ///
+    /// @return what the try counts as
+    private Observation triageBugs(
+            Scenario plan, TryResult result, Duration time, List<Discovery> discoveries)
+            throws InterruptedException {
+        Observation seen = result.observation();
         for (BugId suspect : result.bugs()) {
             if (!seenBugs.needsTriage(suspect)) {
                 listener.seenAgain(seenBugs.count(suspect));
@@ -180,10 +194,9 @@ public final class Exploration {
             listener.note(
                     "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
                             .formatted(nextIndex, cpuSeconds, seen.sentence()));
-            Triaged found = triage(time).run(violatedPlan(result), suspect).orElse(null);
+            Triaged found = triage(time).run(plan, suspect).orElse(null);
             if (found == null) {
-                seen = seen.doubted("a violation was not repeated in a new process");
-                break;
+                return seen.doubted("a violation was not repeated in a new process");
             }
             seenBugs.add(suspect, found.violation().bug(), found.signature());
             if (!tally.hasFound(found.signature())) {
@@ -192,12 +205,25 @@ public final class Exploration {
             if (found instanceof Confirmed confirmed) {
                 page.explain(confirmed);
                 goesOn = listener.found(confirmed);
-                break;
+                return seen;
             }
             listener.note("it is the known bug " + found.signature().id());
             listener.recognized((Triaged.Known) found);
         }
-        record(result, seen, discoveries);
+        if (result.maskingChecks().isEmpty()) {
+            return seen;
+        }
+        Scenario unmasked = plan.ignoring(result.maskingChecks());
+        Observation rest =
+                triageBugs(
+                        unmasked,
+                        TryResult.of(unmasked, Executor.of(unmasked, interrupt)),
+                        time,
+                        discoveries);
+        return rest.result() != ExitCode.VIOLATED
+                        && SearchSummary.Doubt.mayHideViolation(rest.cause())
+                ? rest
+                : seen;
     }
 
     /// A cancelled try is repeated only as far as it had come.

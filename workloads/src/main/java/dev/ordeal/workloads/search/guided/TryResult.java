@@ -1,5 +1,8 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.workloads.execute.Executor;
@@ -14,11 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// What a worker sends back for a try of the guided search.
 ///
 /// @param bugs of the unshrunk plan; empty unless it is violated
+/// @param maskingChecks the violated checks, if a check of the user got no verdict beside them. A violated run does not wait for late work
 /// @param cut why the run did not reach its end; null if it did
 /// @param usedFiles the paths that its programs started or read
 record TryResult(
         Observation observation,
         List<BugId> bugs,
+        List<String> maskingChecks,
         Outcome.@Nullable Cause cut,
         List<String> usedFiles,
         SearchPage.Tested tested)
@@ -32,9 +37,24 @@ record TryResult(
                         ? seen.excused(Observation.TOO_SLOW)
                         : seen,
                 BugId.allIn(plan, outcome.judgement()),
+                maskingChecks(plan, outcome),
                 outcome.cut() == null ? null : outcome.cut().cause(),
                 outcome.trace().usedFiles(),
                 SearchPageWriter.testedBy(outcome));
+    }
+
+    private static List<String> maskingChecks(Scenario plan, Outcome outcome) {
+        boolean isIncomplete =
+                outcome.cut() == null
+                        && outcome.judgement().findings().stream()
+                                .filter(finding ->
+                                        finding.verdict() instanceof Verdict.Undecided
+                                                && !DeclaredCheck.hadNothingToCheck(finding))
+                                .anyMatch(finding ->
+                                        plan.spec().userChecks().contains(finding.check()));
+        return isIncomplete
+                ? outcome.judgement().violated().stream().map(Finding::check).toList()
+                : List.of();
     }
 
     boolean didNotStart() {
