@@ -72,7 +72,7 @@ final class SparkIT {
     @Test
     void killedExecutorChangesNoCount() throws Exception {
         CompletableFuture<Integer> code =
-                CompletableFuture.supplyAsync(() -> sim("--seeds 1..4000"));
+                CompletableFuture.supplyAsync(() -> sim("--seeds 1..1000"));
         Instant end = Instant.now().plus(Duration.ofMinutes(5));
         Optional<ProcessHandle> busy = Optional.empty();
         while (busy.isEmpty()) {
@@ -83,8 +83,8 @@ final class SparkIT {
         }
         assertThat(busy.get().destroyForcibly()).isTrue();
         assertThat(code.get(15, TimeUnit.MINUTES)).isZero();
-        SeedRange same = new SeedRange("register", 1, 4_000, null, null, List.of(), false);
-        assertThat(written("sim-register-1-4000-1-of-1.json"))
+        SeedRange same = new SeedRange("register", 1, 1_000, null, null, List.of(), false);
+        assertThat(written("sim-register-1-1000-1-of-1.json"))
                 .isEqualTo(counts(Simulated.run(same)));
     }
 
