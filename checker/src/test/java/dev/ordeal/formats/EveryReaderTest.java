@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Long and many values of every kind, through every reader. The arrays behind them grow at any place.
+@Tag("landing")
 class EveryReaderTest {
     @TempDir private Path directory;
 

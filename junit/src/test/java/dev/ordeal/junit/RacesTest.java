@@ -17,7 +17,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
 
 /// Runs usual mistakes with threads, and their correct twins, as users would: with the usual number of seeds.
-@Tag("landing")
+@Tag("nightly")
 final class RacesTest {
     @TempDir private Path folder;
 

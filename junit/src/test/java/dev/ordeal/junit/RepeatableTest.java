@@ -29,7 +29,7 @@ import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
 /// Runs repeatable tests of users, whose seeds decide how threads interleave.
-@Tag("landing")
+@Tag("nightly")
 final class RepeatableTest {
     @TempDir private Path folder;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Crashes the disk at each of its changes to files, and at each byte of its writes. Either the process is killed, or a power
 /// loss removes all, some or none of the unsynced data. Afterwards all acknowledged data is there, nothing is there that was
 /// never stored, and the disk works. A crash alone is never reported as damage.
-@Tag("landing")
+@Tag("nightly")
 class DiskCrashTest {
     /// Small, so that there are many segments.
     private static final int SEGMENT_BYTES = 300;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that each planted bug is found with its seed from the committed scoreboard, and that the correct service is valid with the
 /// same seed.
-@Tag("landing")
+@Tag("nightly")
 final class PlantedBugsTest {
     private static final Path SCOREBOARD = Path.of("..", "docs", "scoreboard.json");
 

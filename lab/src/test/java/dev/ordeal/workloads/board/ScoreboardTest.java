@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("landing")
 final class ScoreboardTest {
     /// A budget that is never used up, even on a slow machine.
     private static final Duration AMPLE = Duration.ofMinutes(5);

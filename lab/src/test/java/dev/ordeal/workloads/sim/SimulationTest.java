@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("landing")
+@Tag("nightly")
 final class SimulationTest {
     private static final int SEEDS = Integer.getInteger("ordeal.sim.seeds", 100);
 

@@ -24,10 +24,12 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares each kind of declared check with brute force. A random history gets a table, which may be damaged. Brute force tries every
 /// subset of the operations as those that took effect, and asks whether one of them explains the table.
+@Tag("landing")
 class DeclaredChecksTest {
     private static final int HISTORIES = 600;
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Judges every history of a few register operations with unique written values, up to renaming: all kinds of operation, all
 /// overlaps of their intervals, and all values. This finds cases that random histories miss.
+@Tag("landing")
 class ExhaustiveRegisterTest {
     private static final Model<Object> REGISTER = new Register("register");
 

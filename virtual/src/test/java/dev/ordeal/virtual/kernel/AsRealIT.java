@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each program prints the same as a real process of this machine and on a simulated one.
-@Tag("smoke")
+@Tag("landing")
 @Timeout(120)
 final class AsRealIT {
     @TempDir private Path folder;

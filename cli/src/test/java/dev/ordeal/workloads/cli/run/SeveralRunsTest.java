@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests `ordeal run --seeds`, with simulated nodes.
+@Tag("landing")
 final class SeveralRunsTest {
     private static final String RUN =
             "run register --system primary-backup --cluster sim --time 2s";

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Plans with a timing, on a real program.
-@Tag("landing")
+@Tag("nightly")
 final class TriggersIT {
     private static final long MILLI = 1_000_000;
     private static final long MIDDLE = 500 * MILLI;
