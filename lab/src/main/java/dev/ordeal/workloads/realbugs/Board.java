@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import dev.ordeal.results.page.HtmlPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,23 +96,30 @@ public record Board(
         StringBuilder page = new StringBuilder();
         page.append(
                 """
-                # Real bugs in released versions
+                # Known bugs in released versions
 
-                `./ordeal real-bugs` writes this page. Each row has two sides. The first one uses a version or mode that is known to break a promise.
-                It is run several times, each time with another seed, until the violation is found. The second one uses a version or mode that
-                keeps the promise, and must raise no alarm. The maintainers of a system consider a *defect* a bug. A *documented weakness* is
-                something that the system does not promise, but that its users often expect. *After* is the length of the load until the last
-                operation of the evidence had ended: the median, and the longest. Some bugs also have a seed that finds them [in virtual time](virtual-time.md).
+                Ordeal is tested against known problems of other systems. `./ordeal real-bugs` generates this page from the results in the JSON
+                file next to it. [Real bugs](real-bugs.md) lists our own finds, and has [notes on these results](real-bugs.md#known-bugs).
 
-                | what breaks | kind | found in | hunts | by check | after | no alarm in | load | operations |
-                |---|---|---|---|---|---:|---|---:|---:|
+                ## Reproduced with chosen faults
+
+                Each row runs the affected version or mode as real processes, with a workload and faults that we chose for that bug.
+
+                - A *defect* breaks a guarantee of the system; *open* means that we have not tested a fixed version. A *documented weakness* is
+                  the lack of a guarantee that users often expect.
+                - *Found* counts the searches that found a violation. Each search uses different seeds.
+                - *After* is how long the load had run when the violation occurred: the median and the maximum.
+                - The *control* is a version or mode without the bug. Its run should be valid.
+
+                | problem | kind | affected | found | by check | after | control | result of control |
+                |---|---|---|---|---|---:|---|---|
                 """);
         for (RealBug bug : RealBugs.ALL) {
             of(bug).ifPresent(result -> page.append(row(bug, result)));
         }
-        page.append("\nLast run on ").append(machine).append(".\n");
+        page.append("\nThe latest run was on ").append(machine).append(".\n");
         page.append(ExploredResult.section(explored));
-        page.append(HtmlPage.resource(Board.class, "own-finds.md"));
+        page.append("\n## Runs with chosen faults\n");
         for (RealBug bug : RealBugs.ALL) {
             of(bug).ifPresent(result -> page.append(details(bug, result)));
         }
@@ -148,33 +154,40 @@ public record Board(
 
     private static String green(@Nullable Side green) {
         return green == null
-                ? "– | – | –"
+                ? "– | –"
                 : String.format(
                         Locale.ROOT,
-                        "%s%s | %.0f s | %,d",
+                        "%s | %s (%.0f s)",
                         green.system(),
-                        green.violated() ? ": ALARM" : green.undecided() ? ": undecided" : "",
-                        green.load(),
-                        green.operations());
+                        verdict(green),
+                        green.load());
+    }
+
+    private static String verdict(Side side) {
+        if (side.violated()) {
+            return "**violated**: " + String.join(", ", side.checks());
+        }
+        return side.undecided() ? "undecided" : "valid";
     }
 
     private static String details(RealBug bug, Result result) {
         StringBuilder text = new StringBuilder();
-        text.append("\n## ").append(bug.id()).append("\n\n");
+        text.append("\n### ").append(bug.id()).append("\n\n");
         text.append(
-                "%s%s. Kind: %s. Source: <%s>.\n"
+                "%s%s. Kind: %s. Source: <%s>. Last run: %s.\n"
                         .formatted(
                                 bug.what().substring(0, 1).toUpperCase(Locale.ROOT),
                                 bug.what().substring(1),
                                 bug.kind().words(),
-                                bug.thread()));
+                                bug.thread(),
+                                result.date()));
         side(text, result.red());
         side(text, result.green());
         if (result.remark() != null) {
             text.append("\nNot run: ").append(result.remark()).append('\n');
         }
         if (bug.bySeed() != null) {
-            text.append("\nIn virtual time, every time:\n\n```\n")
+            text.append("\nThis seed reproduces it deterministically, in virtual time:\n\n```\n")
                     .append(bug.bySeed().command())
                     .append("\n```\n");
             bug.quietCommand()

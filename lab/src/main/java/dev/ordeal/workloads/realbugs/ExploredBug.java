@@ -47,7 +47,7 @@ public record ExploredBug(
                             etcd("3.4.23")),
                     new ExploredBug(
                             "etcd-10219",
-                            "no start after a crash while a snapshot is received",
+                            "a node cannot restart after it crashed while receiving a snapshot",
                             ETCD + "10219",
                             "register",
                             "out of range",
@@ -55,7 +55,7 @@ public record ExploredBug(
                             etcd("3.4.9")),
                     new ExploredBug(
                             "etcd-17780",
-                            "the revision goes back after a crash in a compaction",
+                            "the revision decreases after a crash during a compaction",
                             ETCD + "17780",
                             "register",
                             "rising revisions",
@@ -80,7 +80,7 @@ public record ExploredBug(
                             zooKeeper("3.9.4")),
                     new ExploredBug(
                             "zookeeper-4269",
-                            "no start after a crash between two files of epochs",
+                            "a server cannot restart after it crashed while updating its epoch files",
                             ZOOKEEPER + "4269",
                             "register",
                             "current epoch",

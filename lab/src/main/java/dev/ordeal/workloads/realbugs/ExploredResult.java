@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.realbugs;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -52,20 +53,28 @@ public record ExploredResult(String bug, List<Hunt> faulty, @Nullable Hunt contr
                 new StringBuilder(
 """
 
-## Found without being told
+## Found by exploration
 
-For these rows the only command is [`ordeal explore WORKLOAD --system …`](explore.md). The figures are seconds of CPU until the bug showed, one for each seed.
-They run only if `--rows` names them. Old versions of etcd and Redis must be on the `PATH`, or in `DIR/etcd-3.4.16/bin` with `--programs DIR`; conda-forge has them.
+These searches get no hint about the bug: the command is just [`ordeal explore WORKLOAD --system …`](explore.md). Times are CPU seconds
+until the bug's symptom appeared, one for each seed. The last column counts the other symptoms that appeared in either version.
 
-| row | what breaks | version | found after | control | found there | other violations |
+A row runs only if `--rows` names it. Old versions of etcd and Redis, which conda-forge has, must be on the `PATH`, or in a directory such as
+`DIR/etcd-3.4.16/bin` with `--programs DIR`.
+
+| row | problem | affected | found after | control | found in control | other violations |
 |---|---|---|---|---|---|---|
 """);
+        List<String> notRun = new ArrayList<>();
         for (ExploredBug bug : ExploredBug.ALL) {
             ExploredResult result =
                     results.stream()
                             .filter(known -> known.bug.equals(bug.id()))
                             .findFirst()
-                            .orElse(new ExploredResult(bug.id(), List.of(), null));
+                            .orElse(null);
+            if (result == null) {
+                notRun.add("[%s](%s)".formatted(bug.id(), bug.thread()));
+                continue;
+            }
             long others =
                     Stream.concat(result.faulty.stream(), Stream.ofNullable(result.control))
                             .flatMap(hunt -> hunt.others.stream())
@@ -82,6 +91,11 @@ They run only if `--rows` names them. Old versions of etcd and Redis must be on 
                                     Objects.toString(bug.control(), "–"),
                                     bug.control() == null ? "–" : result.controlText(),
                                     others));
+        }
+        if (!notRun.isEmpty()) {
+            page.append("\nThese rows have not been run: ")
+                    .append(String.join(", ", notRun))
+                    .append(".\n");
         }
         return page.toString();
     }

@@ -115,7 +115,7 @@ public final class RealBugs {
                             .bySeed(1, "none", VIRTUAL),
                     new RealBug(
                                     "jgroups-raft-resend",
-                                    "a leader sends what members lack only after a second without requests",
+                                    "a leader resends missing entries only after a second without requests",
                                     Kind.OPEN,
                                     "https://github.com/jgroups-extras/jgroups-raft/issues/123",
                                     JGROUPS_RESTART,
@@ -171,7 +171,7 @@ public final class RealBugs {
                             .bySeedOfPrograms(1, "none", Duration.ofSeconds(1)),
                     new RealBug(
                             "galera-lost-update",
-                            "repeatable read loses updates, also of different nodes",
+                            "repeatable read loses updates, also across nodes",
                             Kind.DOCUMENTED,
                             "https://mariadb.com/kb/en/innodb-system-variables/#innodb_snapshot_isolation",
                             GALERA.of("galera:repeatable-read"),
@@ -225,7 +225,7 @@ public final class RealBugs {
                             .bySeedOfPrograms(4, "partition", Duration.ofSeconds(5)),
                     new RealBug(
                                     "nats-power",
-                                    "a stream is gone after all its servers have lost their power",
+                                    "a stream is gone after all its servers lose power",
                                     Kind.DOCUMENTED,
                                     "https://github.com/nats-io/nats-server/issues/7564",
                                     NATS_POWER,

@@ -2,9 +2,11 @@ package dev.ordeal.workloads.realbugs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.workloads.cli.Main;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,9 +88,23 @@ final class BoardTest {
     void pageShowsFoundAndMissedBugs() {
         Board board = new Board("this machine", List.of());
         assertThat(board.with(new Result(BUG.id(), "", ALARM, QUIET, null)).page())
-                .contains("| 3 of 3 | set | 1.5 s, 7.5 s | a | 300 s | 9,000 |")
+                .contains("| 3 of 3 | set | 1.5 s, 7.5 s | a | valid (300 s) |")
                 .contains("an element is lost");
         assertThat(board.with(new Result(BUG.id(), "", QUIET, ALARM, null)).page())
-                .contains("| NOT FOUND | – | – | a:weak: ALARM | 40 s | 1,200 |");
+                .contains("| NOT FOUND | – | – | a:weak | **violated**: set (40 s) |");
+    }
+
+    /// `-Drewrite=true` regenerates the page.
+    @Test
+    void publishedPageIsGeneratedFromTheStoredResults() throws IOException {
+        Path page = Path.of(System.getProperty("ordeal.home"), "docs/reference/known-bugs.md");
+        Board stored =
+                new ObjectMapper()
+                        .readValue(page.resolveSibling("known-bugs.json").toFile(), Board.class);
+        if (System.getProperty("rewrite") != null) {
+            Files.writeString(page, stored.page());
+        }
+
+        assertThat(page).hasContent(stored.page());
     }
 }
