@@ -6,7 +6,7 @@
 
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
 
   <name>Ordeal</name>
@@ -353,6 +353,11 @@
       <plugins>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.1.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
@@ -434,6 +439,35 @@
     </pluginManagement>
 
     <plugins>
+      <plugin>
+        <!-- The lib directories are class paths, so they must not keep the jars of an earlier version of Ordeal. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jars-of-other-versions</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>lib/ordeal-*.*.jar</include>
+                    <include>image/lib/ordeal-*.*.jar</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/*-${project.version}.jar</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -618,7 +652,8 @@
         </plugins>
       </build>
     </profile>
-    <!-- Builds that name 0.1.0-SNAPSHOT, the version before the first release, are led to the one that is installed. -->
+    <!-- Builds that name 0.1.0 or 0.1.0-SNAPSHOT get the code that is installed. The snapshot is a relocation. 0.1.0 is a copy,
+         because Gradle does not follow a relocation that changes only the version. -->
     <profile>
       <id>former-version</id>
       <activation>
@@ -640,13 +675,35 @@
                 </goals>
                 <configuration>
                   <encoding>UTF-8</encoding>
-                  <outputDirectory>${project.build.directory}/snapshot</outputDirectory>
+                  <outputDirectory>${project.build.directory}/former-versions</outputDirectory>
                   <resources>
                     <resource>
-                      <directory>${project.basedir}/../.mvn/snapshot</directory>
+                      <directory>${project.basedir}/../.mvn/former-versions</directory>
                       <filtering>true</filtering>
                     </resource>
                   </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>copy-as-0.1.0</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <copy file="pom.xml" tofile="${project.build.directory}/former-versions/0.1.0.pom" encoding="UTF-8" overwrite="true">
+                      <filterchain>
+                        <replacestring from="&lt;/parent>" to="&lt;/parent>&lt;version>0.1.0&lt;/version>"/>
+                      </filterchain>
+                    </copy>
+                  </target>
                 </configuration>
               </execution>
             </executions>
@@ -663,8 +720,19 @@
                   <goal>install-file</goal>
                 </goals>
                 <configuration>
-                  <file>${project.build.directory}/snapshot/library.pom</file>
-                  <pomFile>${project.build.directory}/snapshot/library.pom</pomFile>
+                  <file>${project.build.directory}/former-versions/library.pom</file>
+                  <pomFile>${project.build.directory}/former-versions/library.pom</pomFile>
+                </configuration>
+              </execution>
+              <execution>
+                <id>copy-as-0.1.0</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>${project.artifact.file}</file>
+                  <pomFile>${project.build.directory}/former-versions/0.1.0.pom</pomFile>
                 </configuration>
               </execution>
             </executions>

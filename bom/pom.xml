@@ -6,7 +6,7 @@
   <!-- Without a parent: whoever imports this gets these versions and no others. -->
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal-bom</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Ordeal: bill of materials</name>
   <description>The versions of Ordeal's libraries that belong together.</description>
@@ -73,7 +73,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- Builds that import 0.1.0-SNAPSHOT, the version before the first release, get the one that is installed. -->
+  <!-- Builds that import 0.1.0 or 0.1.0-SNAPSHOT get the version that is installed. -->
   <build>
     <plugins>
       <plugin>
@@ -95,10 +95,10 @@
             </goals>
             <configuration>
               <encoding>UTF-8</encoding>
-              <outputDirectory>${project.build.directory}/snapshot</outputDirectory>
+              <outputDirectory>${project.build.directory}/former-versions</outputDirectory>
               <resources>
                 <resource>
-                  <directory>${project.basedir}/../.mvn/snapshot</directory>
+                  <directory>${project.basedir}/../.mvn/former-versions</directory>
                   <filtering>true</filtering>
                 </resource>
               </resources>
@@ -118,8 +118,30 @@
               <goal>install-file</goal>
             </goals>
             <configuration>
-              <file>${project.build.directory}/snapshot/bom.pom</file>
-              <pomFile>${project.build.directory}/snapshot/bom.pom</pomFile>
+              <file>${project.build.directory}/former-versions/bom.pom</file>
+              <pomFile>${project.build.directory}/former-versions/bom.pom</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>bom-0.1.0</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/former-versions/bom-0.1.0.pom</file>
+              <pomFile>${project.build.directory}/former-versions/bom-0.1.0.pom</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>plugins-0.1.0</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/former-versions/plugins-0.1.0.pom</file>
+              <pomFile>${project.build.directory}/former-versions/plugins-0.1.0.pom</pomFile>
             </configuration>
           </execution>
         </executions>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>ordeal-cli</artifactId>
@@ -101,19 +101,6 @@
         <targetPath>dev/ordeal/workloads/spark</targetPath>
       </resource>
     </resources>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifest>
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
-            </manifest>
-          </archive>
-        </configuration>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>

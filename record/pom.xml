@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>ordeal-results</artifactId>
@@ -45,7 +45,38 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
+      <plugin>
+        <!-- Sets ordeal.commit for build.properties. The build also succeeds without Git, or outside a repository. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <exec executable="git" dir=".." outputproperty="ordeal.commit" errorproperty="git.error" failifexecutionfails="false">
+                  <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- What its tests are written with: for those of other modules. -->
         <groupId>org.apache.maven.plugins</groupId>

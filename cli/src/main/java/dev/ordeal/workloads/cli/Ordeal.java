@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.cli;
 
 import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.results.record.OrdealBuild;
 import dev.ordeal.systems.yaml.YamlSource;
 import dev.ordeal.workloads.cli.check.UsualCheck;
 import dev.ordeal.workloads.cli.terminal.Output;
@@ -32,9 +33,7 @@ public final class Ordeal {
     }
 
     static String version() {
-        String version = Ordeal.class.getPackage().getImplementationVersion();
-        String known = version == null ? "(not packaged)" : version;
-        return "ordeal " + known + " on Java " + Runtime.version();
+        return "ordeal " + OrdealBuild.CURRENT + " on Java " + Runtime.version();
     }
 
     /// The exit code, if the command line needs no picocli; empty: nothing was done.

@@ -200,8 +200,13 @@ public record RunDirectory(Path path) {
         }
     }
 
+    /// Writes `spec.json`, with the version and commit of this Ordeal.
     public void write(RunFacts facts) {
-        StoredJson.write(spec(), facts);
+        ObjectNode json = StoredJson.JSON.valueToTree(facts);
+        json.putObject("ordeal")
+                .put("version", OrdealBuild.CURRENT.version())
+                .put("commit", OrdealBuild.CURRENT.commit());
+        StoredJson.write(spec(), json);
     }
 
     /// Reads `spec.json`.

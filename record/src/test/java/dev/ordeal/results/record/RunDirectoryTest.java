@@ -78,6 +78,15 @@ final class RunDirectoryTest {
         assertThat(RunDirectory.open(run.path()).facts()).isEqualTo(FACTS);
     }
 
+    @Test
+    void specNamesTheBuildThatWroteIt() throws IOException {
+        RunDirectory run = RunDirectory.create(results, NOON, "register-kill");
+        run.write(FACTS);
+        var stored = StoredJson.JSON.readTree(run.spec().toFile()).path("ordeal");
+        assertThat(StoredJson.JSON.treeToValue(stored, OrdealBuild.class))
+                .isEqualTo(OrdealBuild.CURRENT);
+    }
+
     /// Records without reservations look as they always did.
     @Test
     void reservationsAreReadBackToo() throws IOException {

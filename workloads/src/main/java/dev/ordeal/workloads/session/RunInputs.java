@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.jvm.Variables;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.results.record.OrdealBuild;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -151,14 +152,7 @@ public record RunInputs(
                                         URI.create(
                                                 url.substring("jar:".length(), url.indexOf("!/")))))
                         .toList();
-        String version =
-                jars.isEmpty()
-                        ? "unpackaged"
-                        : jars.getFirst()
-                                .getFileName()
-                                .toString()
-                                .replaceAll("^ordeal-\\w+-|\\.jar$", "");
-        return version + " build " + Fingerprints.ofClasses(jars);
+        return OrdealBuild.CURRENT.version() + " build " + Fingerprints.ofClasses(jars);
     }
 
     /// Empty for the records of earlier versions.
