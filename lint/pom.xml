@@ -130,6 +130,7 @@
                 <root>${ordeal.testing}/java</root>
                 <root>${project.basedir}/../checker/src/main/java</root>
                 <root>${project.basedir}/../checker/src/test/java</root>
+                <root>${project.basedir}/../formats/src/main/java</root>
                 <root>${project.basedir}/../virtual/src/main/java</root>
                 <root>${project.basedir}/../virtual/src/test/java</root>
                 <root>${project.basedir}/../node/src/main/java</root>
