@@ -71,14 +71,15 @@ record RealShrinking(Scenario given, Path results, int maxRuns, Duration time, P
         kept.judged().story().forEach(out::println);
         out.printf("%nreplay: %s%n", Program.command("replay", kept.directory().plan()));
         out.printf("report: %s%n", kept.directory().report());
+        BugId bug = kept.violation().bug();
         String again =
                 result.repeats() == 0
                         ? "once, and was not tried again"
                         : "once, and again in %s of %s"
                                 .formatted(result.shown(), tries(result.repeats()));
         out.printf(
-                "This proves that %s are enough to violate %s: the small run did so %s. It does not prove that all of them are needed.%n",
-                size(result.scenario()), kept.violation().bug().check(), again);
+                "This proves that %s are enough to violate %s (%s): the small run did so %s. It does not prove that all of them are needed.%n",
+                size(result.scenario()), bug.check(), bug.symptom(), again);
     }
 
     private static String size(Scenario scenario) {
