@@ -741,13 +741,6 @@
       </build>
     </profile>
     <profile>
-      <!-- The program as a zip, which does not build from source: dist/target/ordeal-VERSION.zip. -->
-      <id>dist</id>
-      <modules>
-        <module>dist</module>
-      </modules>
-    </profile>
-    <profile>
       <!-- Campaigns on Apache Spark, and the command line as a jar for spark-submit: spark/target/ordeal-spark.jar. -->
       <id>spark</id>
       <modules>

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the script `ordeal`, which builds before the first command, and that of the zip.
+/// Tests the script `ordeal`, which builds before the first command, and that of the release archive.
 @Tag("landing")
 final class LauncherIT {
-    private static final Path BIN = Path.of("dist/src/main/dist/bin");
+    private static final Path BIN = Path.of("dist/archive/bin");
 
     @TempDir Path folder;
 
@@ -78,18 +78,34 @@ final class LauncherIT {
     }
 
     @Test
-    void theZipArchivesItsClassesAtTheFirstCheck() throws IOException {
-        Path zip = folder.resolve("the zip");
-        copyFiles(Path.of("..").resolve(BIN), zip.resolve("bin"));
-        copyFiles(Path.of("target/lib"), zip.resolve("lib"));
-        Files.copy(Path.of("target/ordeal.jar"), zip.resolve("lib/ordeal.jar"));
+    void theReleaseArchivesItsClassesAtTheFirstCheck() throws IOException {
+        Path release = folder.resolve("the release");
+        copyFiles(Path.of("..").resolve(BIN), release.resolve("bin"));
+        copyFiles(Path.of("target/lib"), release.resolve("lib"));
+        Files.copy(Path.of("target/ordeal.jar"), release.resolve("lib/ordeal.jar"));
         Path cache = folder.resolve("cache");
 
-        assertThat(check(zip, cache, "-Xlog:class+load"))
+        assertThat(check(release, cache, "-Xlog:class+load"))
                 .contains("VALID", "cli.Ordeal source: shared objects file");
-        assertThat(check(zip, cache, "-Xshare:off")).contains("VALID");
+        assertThat(check(release, cache, "-Xshare:off")).contains("VALID");
         assertThat(cache.resolve("ordeal/classes").toFile().list()).hasSize(1);
-        assertThat(check(zip, Path.of("/dev/null"), "")).as("without a cache").contains("VALID");
+        assertThat(check(release, Path.of("/dev/null"), ""))
+                .as("without a cache")
+                .contains("VALID");
+    }
+
+    @Test
+    void anArchiveForAnotherProcessorSaysSo() throws IOException {
+        copyFiles(Path.of("..").resolve(BIN), folder.resolve("bin"));
+        Path bin = Files.createDirectories(folder.resolve("runtime/bin"));
+        Files.createSymbolicLink(
+                bin.resolve("java"), Path.of(System.getProperty("java.home"), "bin", "java"));
+        Files.writeString(
+                bin.resolveSibling("release"), "JAVA_VERSION=\"25\"\nOS_ARCH=\"s390x\"\n");
+        ProcessBuilder version = new ProcessBuilder("sh", folder + "/bin/ordeal", "--version");
+        version.environment().remove("ORDEAL_JAVA_HOME");
+
+        assertThat(Command.run(version).said()).contains("this archive is for Linux s390x");
     }
 
     @Test
@@ -123,7 +139,7 @@ final class LauncherIT {
         return Command.run(shell).said();
     }
 
-    private String check(Path zip, Path cache, String options) throws IOException {
+    private String check(Path release, Path cache, String options) throws IOException {
         Path history =
                 Files.writeString(
                         folder.resolve("history.jsonl"),
@@ -136,11 +152,12 @@ final class LauncherIT {
         ProcessBuilder check =
                 new ProcessBuilder(
                         "sh",
-                        zip + "/bin/ordeal",
+                        release + "/bin/ordeal",
                         "check",
                         "--model",
                         "register",
                         history.toString());
+        check.environment().put("ORDEAL_JAVA_HOME", System.getProperty("java.home"));
         check.environment().put("XDG_CACHE_HOME", cache.toString());
         check.environment().put("ORDEAL_JAVA_OPTS", options);
         return Command.run(check).said();

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.init;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.systems.fetch.Commands;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.session.Program;
@@ -60,6 +61,12 @@ public final class InitCommand extends OrdealCommand {
     public Integer call() throws IOException {
         if (compose != null) {
             return fromCompose(compose);
+        }
+        if (example
+                && !commandLine().getParseResult().hasMatchedOption("--client")
+                && Commands.installed("python3").isEmpty()) {
+            out().println("python3 is not installed, so the example is in Java");
+            language = "java";
         }
         boolean isJava = language.equals("java");
         String server = isJava ? "\"{java}\", Server.java" : "python3, server.py";

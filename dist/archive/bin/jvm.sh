@@ -1,5 +1,5 @@
-# How the launchers of the zip and of a checkout start the JVM. They set home, jdk, jdk_version (25) and jdk_full (25.0.1) first.
-# shellcheck shell=sh
+# How the launchers of the release archive and of a checkout start the JVM. They set home, jdk, jdk_version (25) and jdk_full (25.0.1) first.
+# shellcheck shell=sh disable=SC2034,SC2154
 
 # Newer JVMs warn about features that Netty, protobuf, JNA and JLine use.
 quiet=''
@@ -106,9 +106,9 @@ start() {
   case $pages in *'[never]'*) ;; *) tuning="$tuning -XX:+UseTransparentHugePages" ;; esac
   defaults=$tuning tuning=''
   for option in $defaults; do overridden "$option" || tuning="$tuning $option"; done
-  # The command in messages: only the name, if the PATH contains it.
+  # The command in messages: only the name, if the PATH contains it. ordeal-docker passes its own name.
   case ":$PATH:" in *":${0%/*}:"*) program=${0##*/} ;; *) program=$0 ;; esac
-  set -- -cp "$class_path" -Dordeal.home="$home" -Dordeal.program="$program" -Dlogback.configurationFile=logback-ordeal.xml dev.ordeal.workloads.cli.Ordeal "$@"
+  set -- -cp "$class_path" -Dordeal.home="$home" -Dordeal.program="${ORDEAL_PROGRAM:-$program}" -Dlogback.configurationFile=logback-ordeal.xml dev.ordeal.workloads.cli.Ordeal "$@"
   # Java can tell whether its standard output is a terminal, but not its standard error.
   if [ -t 2 ]; then set -- -Dordeal.stderr.terminal=true "$@"; fi
   # An archive that does not fit is passed over without a word. The JVM refuses one beside these options.

@@ -1,0 +1,82 @@
+name: release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  # Each architecture is built on a runner of its own, so that its archive is tested before it is published.
+  build:
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    permissions:
+      contents: read
+      packages: write
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
+        with:
+          distribution: temurin
+          java-version: 25
+      - name: Check that the tag names the version
+        run: test "$GITHUB_REF_NAME" = "v$(.ci/version)"
+      - id: build
+        run: |
+          dist/build --image "ghcr.io/${GITHUB_REPOSITORY,,}"
+          echo "archive=$(ls dist/target/*.tar.gz)" >> "$GITHUB_OUTPUT"
+      - uses: ./
+        with:
+          mode: install
+          archive: ${{ steps.build.outputs.archive }}
+      - run: .ci/release contents image action
+      - name: Push the image of this architecture
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          image=ghcr.io/${GITHUB_REPOSITORY,,}:$(.ci/version)
+          docker login ghcr.io -u "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
+          docker tag "$image" "$image-$(uname -m)"
+          docker push "$image-$(uname -m)"
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        with:
+          name: ${{ matrix.runner }}
+          path: dist/target
+
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      actions: read
+      contents: write
+      packages: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+      - name: Collect the files of both architectures
+        run: |
+          gh run download "$GITHUB_RUN_ID" --dir built
+          mkdir release
+          cp built/*/*.tar.gz built/ubuntu-24.04/ordeal-docker release
+          sort -u built/*/SHA256SUMS > release/SHA256SUMS
+          cd release && sha256sum --check SHA256SUMS
+      - name: Publish the image
+        run: |
+          image=ghcr.io/${GITHUB_REPOSITORY,,}:$(.ci/version)
+          docker login ghcr.io -u "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
+          docker buildx imagetools create -t "$image" "$image-x86_64" "$image-aarch64"
+      - name: Publish the release, with its section of the changelog
+        run: |
+          awk -v version="$(.ci/version)" '/^## / { found = $2 == version; next } found' CHANGELOG.md > notes.md
+          gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file notes.md release/*

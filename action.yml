@@ -1,0 +1,69 @@
+name: Ordeal
+description: Retests your kept findings on pull requests, and searches for new bugs every night.
+
+inputs:
+  mode:
+    description: retest, nightly, or install to only put ordeal on the PATH. auto is nightly for scheduled and manual runs, and retest otherwise.
+    default: auto
+  suite:
+    description: The suite for ordeal nightly.
+    default: suite.yaml
+  regressions:
+    description: The directory or file for ordeal retest. By default the directory regressions, if it has any findings.
+  options:
+    description: Further options for the command, separated by spaces, such as --budget 30m.
+  working-directory:
+    description: The directory in which Ordeal runs and writes results.
+    default: .
+  name:
+    description: The name of the uploaded artifact and of the cache. Each job of a workflow needs its own.
+    default: ordeal
+  archive:
+    description: The path of a release archive to install. By default the action downloads the release of its own version.
+
+runs:
+  using: composite
+  steps:
+    - id: install
+      shell: bash
+      run: '"$GITHUB_ACTION_PATH/dist/action" install'
+      env:
+        INPUT_MODE: ${{ inputs.mode }}
+        INPUT_ARCHIVE: ${{ inputs.archive }}
+        INPUT_DIRECTORY: ${{ inputs.working-directory }}
+        ACTION_REPOSITORY: ${{ github.action_repository }}
+    - if: steps.install.outputs.mode == 'nightly'
+      uses: actions/cache/restore@a7833574556fa59680c1b7cb190c1735db73ebf0 # v5.0.0
+      with:
+        path: ${{ steps.install.outputs.results }}
+        key: ordeal/${{ inputs.name }}/${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: ordeal/${{ inputs.name }}/
+    - if: steps.install.outputs.mode != 'install'
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      run: '"$GITHUB_ACTION_PATH/dist/action" "$INPUT_MODE"'
+      env:
+        INPUT_MODE: ${{ steps.install.outputs.mode }}
+        INPUT_SUITE: ${{ inputs.suite }}
+        INPUT_REGRESSIONS: ${{ inputs.regressions }}
+        INPUT_OPTIONS: ${{ inputs.options }}
+    # Also after a violation, so that the next night knows it.
+    - if: always() && steps.install.outputs.mode == 'nightly'
+      uses: actions/cache/save@a7833574556fa59680c1b7cb190c1735db73ebf0 # v5.0.0
+      with:
+        path: ${{ steps.install.outputs.results }}
+        key: ordeal/${{ inputs.name }}/${{ github.run_id }}-${{ github.run_attempt }}
+    # Without the raw logs and data of nodes, in which secrets are not masked.
+    - if: always() && (steps.install.outputs.mode == 'nightly' || steps.install.outputs.mode == 'retest')
+      uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+      with:
+        name: ${{ inputs.name }}
+        if-no-files-found: ignore
+        path: |
+          ${{ steps.install.outputs.results }}/*.html
+          ${{ steps.install.outputs.results }}/runs/*/*.html
+          ${{ steps.install.outputs.results }}/runs/*/plan.json
+          ${{ steps.install.outputs.results }}/searches/*/*.html
+          ${{ steps.install.outputs.results }}/nights/*/summary.md
+          ${{ steps.install.outputs.results }}/nights/*/junit.xml
+          ${{ steps.install.outputs.results }}/plans

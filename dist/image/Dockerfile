@@ -1,0 +1,14 @@
+# The image of the command line. dist/build adds the unpacked archive to this context as the directory ordeal.
+ARG BASE_IMAGE=debian:trixie-slim
+FROM $BASE_IMAGE
+
+# The Docker client gets the images of a compose project from the host's engine. Python and Node.js run users' clients and checks.
+RUN apt-get update \
+    && apt-get install -y --no-install-recommends ca-certificates docker-buildx docker-cli git nodejs procps python3 \
+    && rm -rf /var/lib/apt/lists/*
+
+COPY as-owner /usr/local/bin/
+COPY ordeal /opt/ordeal
+ENV PATH=/opt/ordeal/bin:$PATH LANG=C.UTF-8
+WORKDIR /work
+ENTRYPOINT ["ordeal"]
