@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.system.EntryPoint;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.virtual.agent.points.JvmEquipment;
@@ -189,11 +190,12 @@ final class LinuxHost extends VirtualHost {
         if (spec.diskKind() == DiskKind.STRICT) {
             simulation().world.net.host(node.name()).disk.makeStrict();
         }
-        LinuxNode started = new LinuxNode(log);
+        List<String> command = spec.system() instanceof SelfContained ? CompiledAdapter.command(launch, directory(node), machine) : launch.command();
+LinuxNode started = new LinuxNode(log);
         try {
             started.add(
                     machine.start(
-                            installation.command(launch.command()), variables, started::prints));
+                            installation.command(command), variables, started::prints));
             for (Launch.Companion each : launch.companions()) {
                 Path own = directory(node).resolve(each.name() + ".log");
                 started.add(
