@@ -16,4 +16,5 @@ tests:
   environment: {WALLET_URL: "http://{address:client}"}
   unknown: 75
   parallel: 3
+  keep_alive: true    # see conftest.py
 log: {allowed: [FATAL]}    # PostgreSQL's word for a connection that ends

@@ -3,15 +3,14 @@ import json
 import os
 import urllib.request
 
-import pytest
-
 
 def call(body=None):
     try:
         with urllib.request.urlopen(os.environ["WALLET_URL"], body, timeout=3) as response:
             return json.load(response)
-    except (OSError, http.client.HTTPException, json.JSONDecodeError) as error:
-        pytest.exit(f"the wallet is not available: {error}", returncode=os.EX_TEMPFAIL)
+    except (OSError, http.client.HTTPException, json.JSONDecodeError):
+        # The wallet is not available. pytest.exit would spend more time on a traceback than the tests take.
+        os._exit(os.EX_TEMPFAIL)
 
 
 def test_a_deposit_raises_the_balance():

@@ -1,7 +1,6 @@
 package dev.ordeal.nemesis.jvm;
 
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.cluster.Assertions;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.ContainerHost;
@@ -24,10 +23,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /// Runs programs of any kind as nodes, each on a simulated machine with an address, a disk and a clock of its own.
@@ -45,6 +46,7 @@ final class LinuxHost extends VirtualHost {
     private final Set<String> unknownNames = new TreeSet<>();
 
     private final SequencedSet<NodeId> startOrder = new LinkedHashSet<>();
+    private final Queue<ClientShell.Idle> idleCommands = new ConcurrentLinkedQueue<>();
 
     LinuxHost(ClusterSpec spec, LinuxCluster.Addresses addresses) {
         super(spec, addresses);
@@ -93,7 +95,7 @@ final class LinuxHost extends VirtualHost {
         Optional<Launch> inImage = images.prepareClients().map(FromImages.Job::launch);
         NodeId clients = new NodeId(Services.CLIENTS);
         Machine machine = linuxMachine(clients, beside(Services.CLIENTS + ".own"));
-        Shell shell =
+        SimulatedShell shell =
                 new SimulatedShell(
                         machine,
                         program ->
@@ -101,7 +103,7 @@ final class LinuxHost extends VirtualHost {
                                         ? installation(Launch.of(program))
                                                 .variables(inImage.get().environment())
                                         : Variables.of(spec.system(), System.getenv(), program));
-        return (job, limit) -> shell.run(Assertions.asking(job, view(clients)), limit);
+        return new ClientShell(shell, view(clients), idleCommands);
     }
 
     /// Not in the folder of the nodes, where everything belongs to the record.
@@ -190,12 +192,13 @@ final class LinuxHost extends VirtualHost {
         if (spec.diskKind() == DiskKind.STRICT) {
             simulation().world.net.host(node.name()).disk.makeStrict();
         }
-        List<String> command = spec.system() instanceof SelfContained ? CompiledAdapter.command(launch, directory(node), machine) : launch.command();
-LinuxNode started = new LinuxNode(log);
+        List<String> command =
+                spec.system() instanceof SelfContained
+                        ? CompiledAdapter.command(launch, directory(node), machine)
+                        : launch.command();
+        LinuxNode started = new LinuxNode(log);
         try {
-            started.add(
-                    machine.start(
-                            installation.command(command), variables, started::prints));
+            started.add(machine.start(installation.command(command), variables, started::prints));
             for (Launch.Companion each : launch.companions()) {
                 Path own = directory(node).resolve(each.name() + ".log");
                 started.add(
@@ -223,6 +226,7 @@ LinuxNode started = new LinuxNode(log);
 
     @Override
     public synchronized void close() {
+        idleCommands.forEach(idle -> idle.command().kill());
         if (spec.system() instanceof FromImages system) {
             stopContainers(system);
         }

@@ -16,7 +16,7 @@ import java.util.function.Function;
 /// @param variables those that a command gets, by its program
 record SimulatedShell(Machine machine, Function<String, Map<String, String>> variables)
         implements Shell {
-    private static final long POLL_MILLIS = 2;
+    static final long POLL_MILLIS = 2;
     private static final long LONG_POLL_MILLIS = 25;
 
     @Override
@@ -36,20 +36,21 @@ record SimulatedShell(Machine machine, Function<String, Map<String, String>> var
 
     private Exit run(Job job, Duration limit, Consumer<LinuxProgram> beforeItRuns, long pollMillis)
             throws IOException {
-        Map<String, String> environment = new TreeMap<>(variables.apply(job.command().getFirst()));
-        environment.putAll(job.environment());
+
         OutputTail output = new OutputTail();
         OutputTail errors = new OutputTail();
         LinuxProgram program =
-                machine.start(
-                        job.command(),
-                        environment,
-                        job.directory(),
-                        new LinuxProgram.Printed(output::addLine, errors::addLine));
+                start(job, new LinuxProgram.Printed(output::addLine, errors::addLine));
         beforeItRuns.accept(program);
         program.endInput();
         int code = awaitEnd(program, limit, pollMillis);
         return new Exit(code, output.toString(), errors.toString());
+    }
+
+    LinuxProgram start(Job job, LinuxProgram.Printed printed) {
+        Map<String, String> environment = new TreeMap<>(variables.apply(job.command().getFirst()));
+        environment.putAll(job.environment());
+        return machine.start(job.command(), environment, job.directory(), printed);
     }
 
     private static int awaitEnd(LinuxProgram program, Duration limit, long pollMillis)

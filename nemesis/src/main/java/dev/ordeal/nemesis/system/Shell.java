@@ -13,6 +13,9 @@ public interface Shell {
     /// So much of the end of each stream is kept.
     int MOST_BYTES = 1 << 16;
 
+    /// The variable whose value no other test command of a run has.
+    String VALUE_VARIABLE = "ORDEAL_VALUE";
+
     /// What to run.
     ///
     /// @param environment variables beside those of the machine
@@ -34,4 +37,9 @@ public interface Shell {
     ///
     /// @throws IOException if it cannot be started, or the thread was interrupted
     Exit run(Job job, Duration limit) throws IOException;
+
+    /// Runs a test command that can stay alive for further tests. Only virtual time keeps it; elsewhere this is [#run].
+    default Exit runKeptAlive(Job job, Duration limit) throws IOException {
+        return run(job, limit);
+    }
 }

@@ -49,11 +49,18 @@ record TestClient(Tests tests, UserCommands commands, Placement node) implements
                         Map.of(
                                 "ORDEAL_NODE",
                                 seen.address(TestedSystem.CLIENT).toString(),
-                                "ORDEAL_VALUE",
+                                Shell.VALUE_VARIABLE,
                                 value));
         tests.environment.forEach((name, template) -> environment.put(name, template.fill(seen)));
+        Shell shell = commands.clientShell();
+        Shell.Job job = new Shell.Job(command, environment, commands.here);
         return completion(
-                operation, value, command, commands.asClient(command, environment, tests.timeout));
+                operation,
+                value,
+                command,
+                tests.staysAlive(operation.f())
+                        ? shell.runKeptAlive(job, tests.timeout)
+                        : shell.run(job, tests.timeout));
     }
 
     private Completion completion(

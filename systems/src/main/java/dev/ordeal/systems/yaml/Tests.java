@@ -27,6 +27,7 @@ final class Tests {
 
     private final Path here;
     private final Set<String> taken;
+    private final boolean keepsAlive;
 
     /// By the names that the history has for them.
     final Map<String, List<Template>> commands = new LinkedHashMap<>();
@@ -60,6 +61,7 @@ final class Tests {
                         (map, name) ->
                                 Template.read(map, name, map.text(name), here, PORTS, false));
         unknown = tests.numbers("unknown", 1, 255);
+        keepsAlive = tests.flag("keep_alive").orElse(false);
         timeout =
                 tests.duration("timeout")
                         .orElse(templates == null ? USUAL_TIMEOUT : TEMPLATE_TIMEOUT);
@@ -106,7 +108,7 @@ final class Tests {
             tests.require("load");
             return null;
         }
-        Stream.of("first", "load", "last", "service", "environment", "unknown")
+        Stream.of("first", "load", "last", "service", "environment", "unknown", "keep_alive")
                 .forEach(key ->
                         tests.refuse(
                                 key,
@@ -115,6 +117,10 @@ final class Tests {
         return !tests.isList("antithesis") && names.getFirst().matches("all|true")
                 ? List.of()
                 : names;
+    }
+
+    boolean staysAlive(String command) {
+        return keepsAlive && load.load().stream().anyMatch(kind -> kind.name().equals(command));
     }
 
     boolean isCommand(String operation) {

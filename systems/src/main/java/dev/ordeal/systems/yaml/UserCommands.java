@@ -50,8 +50,11 @@ final class UserCommands {
 
     Shell.Exit asClient(List<String> command, Map<String, String> environment, Duration limit)
             throws IOException {
+        return clientShell().run(new Shell.Job(command, environment, here), limit);
+    }
+
+    Shell clientShell() {
         Shells cluster = shells;
-        Shell shell = cluster == null ? LocalShell.PLAIN : cluster.clientShell();
-        return shell.run(new Shell.Job(command, environment, here), limit);
+        return cluster == null ? LocalShell.PLAIN : cluster.clientShell();
     }
 }

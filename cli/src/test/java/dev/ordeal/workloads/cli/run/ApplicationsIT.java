@@ -172,6 +172,40 @@ final class ApplicationsIT {
     }
 
     @Test
+    void aTestCommandStaysAliveUntilItHangsOrExits() throws IOException {
+        assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
+        Files.writeString(
+                description(),
+                """
+                name: kept
+                nodes: 1
+                ports: {client: 8000}
+                start: [python3, -S, -c, "import socket\\ns = socket.create_server(('', 8000))\\nwhile True: s.accept()"]
+                tests: {load: [sh, tests.sh], keep_alive: true, unknown: 75, timeout: 300ms}
+                """);
+        Files.writeString(
+                directory.resolve("tests.sh"),
+                """
+                while read value; do
+                  echo >> /tmp/runs; run=$(wc -l < /tmp/runs); own=$((own + 1))
+                  printf "run $run is number $own of its process"
+                  case $run in
+                    2) echo ordeal-exit 75;;
+                    3) sleep 9;;
+                    5) exit 0;;
+                    7) echo ordeal-exit 3;;
+                    *) echo ordeal-exit 0;;
+                  esac
+                done
+                """);
+        assertThat(run(1, "tests --cluster virtual --faults none --time 4s --seed 1"))
+                .contains("failed with exit code 3: run 7 is number 2 of its process");
+        assertThat(Histories.readWritten(record().resolve("history.jsonl")).operations())
+                .extracting(operation -> operation.outcome().name())
+                .startsWith("OK", "UNKNOWN", "UNKNOWN", "OK", "UNKNOWN", "OK", "FAILED", "OK");
+    }
+
+    @Test
     void statementsGiveACounterAndARegister() throws IOException {
         copy("wallet", "pg_lsclusters");
         Files.writeString(
