@@ -118,6 +118,9 @@ public interface Cluster extends AutoCloseable {
     /// Is told that the nodes have started and answered, and that the load begins.
     default void beginLoad() {}
 
+    /// Gives the links and disks of an [exact][#isExact] cluster the speeds of a round.
+    default void beginRound(Timing.Round round) {}
+
     /// In virtual time, stops polling the nodes while nothing happens, so that long waits are cheap. This changes the schedule from now
     /// on, so plans that were stored without it must run without it.
     default void sleepWhenIdle() {}

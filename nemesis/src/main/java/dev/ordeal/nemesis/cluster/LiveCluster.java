@@ -514,9 +514,17 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public void beginLoad() {
+        if (isExact) {
+            host.supervisor().orElseThrow().endStart();
+        }
         if (ofLoad != null) {
             use(ofLoad);
         }
+    }
+
+    @Override
+    public void beginRound(Timing.Round round) {
+        use(Timing.CALM.withSpeedsOf(round));
     }
 
     @Override

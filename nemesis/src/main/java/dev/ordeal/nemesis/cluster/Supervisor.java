@@ -11,6 +11,9 @@ public interface Supervisor {
     /// Sets the speed of the links and disks of these nodes, and plans the branches.
     void apply(Timing timing, List<NodeId> nodes);
 
+    /// Stops counting system calls as those of the first start.
+    void endStart();
+
     /// Stops the node that reaches a trigger, until it is [released][#release].
     ///
     /// @param fromNanos earlier events do not count

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 /// @param startsFast whether links and disks have the speeds of [#CALM] until the load begins
 /// @param sleepsWhenIdle whether the cluster [stops polling][Cluster#sleepWhenIdle] from the start
 /// @param loadTimeoutNanos how long clients wait for an operation of the load, so that they can outwait a fault; 0: the usual timeout
+/// @param backsOff whether test commands leave a node alone for a while after one could not tell its outcome there
+/// @param laterRounds the rounds of faults after the first, by time
 public record Timing(
         long latencyNanos,
         long syncNanos,
@@ -22,7 +24,9 @@ public record Timing(
         List<Branch> branches,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean startsFast,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean sleepsWhenIdle,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long loadTimeoutNanos) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long loadTimeoutNanos,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean backsOff,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Round> laterRounds) {
     public static final Timing CALM = new Timing(300_000, 1_000_000, false, List.of());
 
     private static final long MOST_NANOS = 10_000_000_000L;
@@ -30,12 +34,34 @@ public record Timing(
     /// From this time of the history on, the run draws other numbers.
     public record Branch(long atNanos, long seed) {}
 
+    /// At this time of the load, all earlier strikes are lifted or disarmed. The later ones come, with these speeds, once the cluster has
+    /// recovered.
+    public record Round(long atNanos, long latencyNanos, long syncNanos) {
+        public Round {
+            requireSpeeds(latencyNanos, syncNanos);
+        }
+    }
+
     public Timing {
         branches = List.copyOf(branches);
         if (loadTimeoutNanos < 0 || loadTimeoutNanos > Duration.ofDays(1).toNanos()) {
             throw new IllegalArgumentException(
                     "loadTimeoutNanos must be from 0 to a day, not " + loadTimeoutNanos);
         }
+        requireSpeeds(latencyNanos, syncNanos);
+        laterRounds = List.copyOf(laterRounds);
+        long previousNanos = 0;
+        for (Round round : laterRounds) {
+            if (round.atNanos <= previousNanos) {
+                throw new IllegalArgumentException(
+                        "a round at %s ns follows one at %s ns: rounds must be in the order of their times"
+                                .formatted(round.atNanos, previousNanos));
+            }
+            previousNanos = round.atNanos;
+        }
+    }
+
+    private static void requireSpeeds(long latencyNanos, long syncNanos) {
         if (Math.min(latencyNanos, syncNanos) < 1
                 || Math.max(latencyNanos, syncNanos) > MOST_NANOS) {
             throw new IllegalArgumentException(
@@ -45,23 +71,55 @@ public record Timing(
     }
 
     public Timing(long latencyNanos, long syncNanos, boolean cutsReset, List<Branch> branches) {
-        this(latencyNanos, syncNanos, cutsReset, branches, false, false, 0);
+        this(latencyNanos, syncNanos, cutsReset, branches, false, false, 0, false, List.of());
     }
 
-    /// The same speeds, with a fast start and cheap idle time.
+    /// The same speeds, with a fast start, cheap idle time, and test commands that back off.
     public Timing forApplication(long timeoutNanos) {
-        return new Timing(latencyNanos, syncNanos, cutsReset, branches, true, true, timeoutNanos);
+        return new Timing(
+                latencyNanos,
+                syncNanos,
+                cutsReset,
+                branches,
+                true,
+                true,
+                timeoutNanos,
+                true,
+                laterRounds);
     }
 
     public Timing withCalmSpeeds() {
+        return withSpeeds(CALM.latencyNanos, CALM.syncNanos);
+    }
+
+    public Timing withSpeedsOf(Round round) {
+        return withSpeeds(round.latencyNanos, round.syncNanos);
+    }
+
+    public Timing withSpeeds(long latency, long sync) {
         return new Timing(
-                CALM.latencyNanos,
-                CALM.syncNanos,
+                latency,
+                sync,
                 cutsReset,
                 branches,
                 startsFast,
                 sleepsWhenIdle,
-                loadTimeoutNanos);
+                loadTimeoutNanos,
+                backsOff,
+                laterRounds);
+    }
+
+    public Timing withLaterRounds(List<Round> rounds) {
+        return new Timing(
+                latencyNanos,
+                syncNanos,
+                cutsReset,
+                branches,
+                startsFast,
+                sleepsWhenIdle,
+                loadTimeoutNanos,
+                backsOff,
+                rounds);
     }
 
     public Timing branched(long atNanos, long seed) {
@@ -72,6 +130,8 @@ public record Timing(
                 Stream.concat(branches.stream(), Stream.of(new Branch(atNanos, seed))).toList(),
                 startsFast,
                 sleepsWhenIdle,
-                loadTimeoutNanos);
+                loadTimeoutNanos,
+                backsOff,
+                laterRounds);
     }
 }

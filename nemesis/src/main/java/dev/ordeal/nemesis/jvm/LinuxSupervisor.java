@@ -52,6 +52,11 @@ final class LinuxSupervisor implements Supervisor {
     }
 
     @Override
+    public void endStart() {
+        VirtualHost.simulation().world.events.syscalls.endStart();
+    }
+
+    @Override
     public Cancellable arm(Trigger trigger, long fromNanos, Consumer<NodeId> onStop) {
         World world = VirtualHost.simulation().world;
         Node tool = Objects.requireNonNull(world.scheduler.acting());

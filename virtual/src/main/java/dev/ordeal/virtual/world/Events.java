@@ -10,6 +10,7 @@ public final class Events {
     private static final int MOST = 200_000;
 
     public final ProgramTimers timers = new ProgramTimers();
+    public final SyscallCounter syscalls = new SyscallCounter();
 
     private final Scheduler scheduler;
     private final List<Event> recorded = new ArrayList<>();

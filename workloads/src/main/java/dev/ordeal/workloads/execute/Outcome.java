@@ -10,6 +10,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.virtual.world.ProgramTimers;
+import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.sim.Coverage;
 import java.util.List;
@@ -40,9 +41,12 @@ public record Outcome(
     public record Trace(
             List<Event> events,
             List<ProgramTimers.Count> timers,
+            SyscallCounter.Counts syscalls,
             Map<String, Boolean> expected,
             List<String> usedFiles) {
-        static final Trace NONE = new Trace(List.of(), List.of(), Map.of(), List.of());
+        static final Trace NONE =
+                new Trace(
+                        List.of(), List.of(), new SyscallCounter.Counts(0, 0), Map.of(), List.of());
     }
 
     public record Cut(Cause cause, String reason) {

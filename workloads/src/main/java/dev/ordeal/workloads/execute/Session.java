@@ -245,6 +245,12 @@ public final class Session {
         if (plan.timing() != null && plan.timing().loadTimeoutNanos() > 0) {
             runner.useLoadTimeout(Duration.ofNanos(plan.timing().loadTimeoutNanos()));
         }
+        if (plan.timing() != null && plan.timing().backsOff()) {
+            runner.backOffTestCommands();
+        }
+        if (cluster.isExact()) {
+            runner.useLaterRounds(plan.laterRounds());
+        }
         return runner;
     }
 

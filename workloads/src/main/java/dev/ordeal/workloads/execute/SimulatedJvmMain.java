@@ -101,6 +101,7 @@ final class SimulatedJvmMain {
                         simulation.world.events.recorded(),
                         InsideRun.FOLDER.resolve(EventFile.NAME));
                 TimerFile.write(simulation.world.events.timers.counts(), InsideRun.FOLDER);
+                SyscallFile.write(simulation.world.events.syscalls.counts(), InsideRun.FOLDER);
             }
             answers.printf(
                     Locale.ROOT,

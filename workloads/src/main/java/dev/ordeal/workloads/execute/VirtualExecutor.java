@@ -140,6 +140,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                         ? new Outcome.Trace(
                                 EventFile.read(directory.path().resolve(EventFile.NAME)),
                                 TimerFile.read(directory.path()),
+                                SyscallFile.read(directory.path()),
                                 directory.expected(),
                                 RunInputs.takeUsedFiles(directory))
                         : Outcome.Trace.NONE;

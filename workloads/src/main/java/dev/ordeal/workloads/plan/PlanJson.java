@@ -409,6 +409,8 @@ public final class PlanJson {
             timing.putIfAbsent("startsFast", timing.booleanNode(false));
             timing.putIfAbsent("sleepsWhenIdle", timing.booleanNode(false));
             timing.putIfAbsent("loadTimeoutNanos", timing.numberNode(0));
+            timing.putIfAbsent("backsOff", timing.booleanNode(false));
+            timing.putIfAbsent("laterRounds", timing.arrayNode());
         }
         plan.putIfAbsent("demands", JSON.createArrayNode());
         plan.putIfAbsent("generatedDemands", NullNode.instance);

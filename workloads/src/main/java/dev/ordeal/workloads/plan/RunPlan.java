@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.workload.OperationMix;
 import dev.ordeal.workloads.workload.Workload;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -74,6 +75,36 @@ public record RunPlan(
         List<Strike> strikes = strikes(spec, pace);
         List<Operation> finalReads = finalReads(spec, demands, arrivals);
         return new RunPlan(arrivals, strikes, demands, finalReads);
+    }
+
+    /// A period of the load that has a rate, a mix and keys of its own.
+    ///
+    /// @param firstKey counted from 0
+    public record Period(
+            long fromNanos, long toNanos, double rate, OperationMix mix, int firstKey, int keys) {}
+
+    /// Draws a plan without strikes, whose load rests between these periods.
+    public static RunPlan of(RunSpec spec, List<Period> periods) {
+        List<String> keys = keys(spec, Load.PLAIN);
+        AtomicInteger lastValue = new AtomicInteger();
+        Supplier<String> fresh = fresh(lastValue, Texts.PLAIN, 0);
+        RandomGenerator times = random(spec, ARRIVALS);
+        RandomGenerator operations = random(spec, OPERATIONS);
+        List<Arrival> arrivals = new ArrayList<>();
+        for (Period period : periods) {
+            RunSpec ofPeriod =
+                    spec.withTime(Duration.ofNanos(period.toNanos - period.fromNanos))
+                            .withClientPace(period.rate, spec.timeout());
+            List<String> ownKeys = keys.subList(period.firstKey, period.firstKey + period.keys);
+            for (Arrival arrival :
+                    arrivals(ofPeriod, ownKeys, period.mix, fresh, times, operations)) {
+                arrivals.add(arrival.at(period.fromNanos + arrival.atNanos()));
+            }
+        }
+        List<Operation> demands =
+                new GeneratedDemands.Generator(keys, Texts.PLAIN, lastValue.get() + 1)
+                        .generate(spec.workload());
+        return new RunPlan(arrivals, List.of(), demands, finalReads(spec, demands, arrivals));
     }
 
     /// Draws only the strikes of a plan.

@@ -114,6 +114,15 @@ public record Scenario(
                 .toList();
     }
 
+    /// The rounds of faults after the first that begin before the load ends.
+    public List<Timing.Round> laterRounds() {
+        return timing == null
+                ? List.of()
+                : timing.laterRounds().stream()
+                        .filter(round -> round.atNanos() < spec.time().toNanos())
+                        .toList();
+    }
+
     public Scenario withRules(RunRules others) {
         return new Scenario(spec, conditions, deliveries, plan, disk, timing, others);
     }

@@ -42,6 +42,11 @@ final class Demands {
         return new Round(beganNanos, readsFirstUntilNanos);
     }
 
+    /// Whether enough demands are left for another round of faults. If none remained for the end, a healthy cluster would show no progress.
+    boolean canSpareSome() {
+        return next < planned.size() / 3;
+    }
+
     /// @param needsEach whether each kind must be answered; otherwise any one will do
     Kinds ofKinds(long beganNanos, boolean needsEach) {
         return new Kinds(beganNanos, needsEach);

@@ -48,11 +48,13 @@ final class Relay {
         this.striker = striker;
     }
 
-    /// Call it when the load begins. Completes when all that have come are lifted.
-    CompletableFuture<Void> run(List<Strike> strikes) {
+    /// Completes when all that have come are lifted.
+    ///
+    /// @param originNanos the time of the scheduler at which the load began
+    CompletableFuture<Void> run(List<Strike> strikes, long originNanos) {
         CompletableFuture<Leg> last =
                 CompletableFuture.completedFuture(
-                        new Leg(load.nanos(), Map.of(), new CompletableFuture<>()));
+                        new Leg(originNanos, Map.of(), new CompletableFuture<>()));
         for (List<Strike> leg :
                 strikes.stream()
                         .collect(

@@ -18,6 +18,7 @@ import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.cluster.StartPatience;
+import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -87,7 +88,7 @@ public final class Runner {
     private final LeaderWatch leaders;
     private final Clients clients;
     private final Demands demands;
-    private final Strikes strikes;
+    private Rounds rounds;
     private final CompletableFuture<Void> loadOver = new CompletableFuture<>();
     private final CompletableFuture<Void> cut = new CompletableFuture<>();
     private final Duration startTimeout;
@@ -105,6 +106,7 @@ public final class Runner {
     private @Nullable TemplateLoad templates;
 
     private @Nullable Duration loadTimeout;
+    private @Nullable Backoff backoff;
 
     /// The number of planned operations that were due, and of those for which no client was free.
     private int arrived;
@@ -151,7 +153,20 @@ public final class Runner {
         this.leaders = new LeaderWatch(cluster, recorder, recordsGaps);
         this.clients = new Clients(spec, cluster, recorder);
         this.demands = new Demands(workload, clients, plan.demands(), !isSimulated());
-        this.strikes = new Strikes(cluster, recorder, plan.strikes(), spec.cluster(), loadOver);
+        this.rounds =
+                new Rounds(cluster, recorder, plan.strikes(), spec.cluster(), loadOver, List.of());
+    }
+
+    /// Lets the cluster recover before each of these rounds of faults. Call it before [#start].
+    public void useLaterRounds(List<Timing.Round> later) {
+        rounds = new Rounds(cluster, recorder, plan.strikes(), spec.cluster(), loadOver, later);
+    }
+
+    /// Lets the test commands of the load [back off][Backoff]. Call it before [#start].
+    public void backOffTestCommands() {
+        if (workload.own().map(OwnLoad::pace).isPresent()) {
+            backoff = new Backoff();
+        }
     }
 
     /// Lets the user's checks read at the end, and wait for late work. Call it before [#start].
@@ -180,7 +195,7 @@ public final class Runner {
         cluster.onPlannedDelivery(recorder::planned);
         cluster.onNodeFailure(this::nodeFailed);
         unused = cluster.flood().thenApply(why -> cutBecauseOf(new ClusterException(why)));
-        strikes.armForStart();
+        rounds.current().armForStart();
         clients.beginSessions(plan);
         return orCut(
                 cluster.start()
@@ -196,7 +211,7 @@ public final class Runner {
                 failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
                         : failure;
-        if (strikes.made().isEmpty()) {
+        if (rounds.made().isEmpty()) {
             throw new CompletionException(cause);
         }
         return cutBecauseOf(
@@ -296,7 +311,7 @@ public final class Runner {
 
     /// The strikes so far, with their actual times and nodes.
     public List<Strike> strikes() {
-        return strikes.made();
+        return rounds.made();
     }
 
     public long repeated() {
@@ -310,7 +325,7 @@ public final class Runner {
                 clients.ok,
                 clients.failed,
                 clients.unknown,
-                strikes.inForce(),
+                rounds.current().inForce(),
                 leaders.last(),
                 Optional.ofNullable(violation));
     }
@@ -390,7 +405,38 @@ public final class Runner {
                     clients.waitAsUsual();
                 });
         return CompletableFuture.allOf(
-                healing, strikes.run(() -> clients.ok).exceptionally(this::cutBecauseOf));
+                healing,
+                rounds.run(() -> clients.ok, this::recover).exceptionally(this::cutBecauseOf));
+    }
+
+    /// Waits between two rounds until all nodes are ready, and the cluster has answered a read and a change. If it does not, the load ends,
+    /// and the healing shows whether it ever would.
+    private CompletableFuture<Void> recover() {
+        cluster.calm();
+        LongPredicate isOver =
+                patience(healingNanos()).or(now -> loadOver.isDone() || !demands.canSpareSome());
+        return cluster.restart()
+                .thenCompose(restarted -> allReportStatus(isOver))
+                .thenCompose(reported ->
+                        reported ? demand(isOver, healingNanos() / 2) : completedFuture(false))
+                .thenAccept(answered -> {
+                    if (!answered) {
+                        stopEarly("the cluster did not recover for the next round of faults");
+                    }
+                });
+    }
+
+    private CompletableFuture<Boolean> allReportStatus(LongPredicate isOver) {
+        return cluster.status()
+                .thenCompose(nodes -> {
+                    boolean done =
+                            !cluster.tellsLeaders()
+                                    || nodes.size()
+                                            == cluster.nodes().size() - cluster.lost().size();
+                    return done || isOver.test(scheduler.nanos())
+                            ? completedFuture(done)
+                            : pause().thenCompose(later -> allReportStatus(isOver));
+                });
     }
 
     /// Cuts the run when a fault cannot be lifted, because a node does not start again, for example. The record has no end, so that the
@@ -419,7 +465,7 @@ public final class Runner {
 
     /// The load continues until each kind of fault was effective. Simulated strikes are never late.
     private boolean faultsAreLate() {
-        return !isSimulated() && strikes.areLate();
+        return !isSimulated() && rounds.current().areLate();
     }
 
     /// Extends the load by its planned time, again and again until no fault is late or `untilNanos` is reached.
@@ -461,12 +507,27 @@ public final class Runner {
                 continue;
             }
             Optional<ClientSlot> free = clients.free(arrival.slot(), arrival.operation());
-            if (free.isPresent()) {
-                clients.begin(free.get(), arrival.operation(), arrival.retries(), done -> {});
-            } else {
+            if (free.isEmpty() || !begin(free.get(), arrival)) {
                 skipped++;
             }
         }
+    }
+
+    /// @return false if test commands back off from the client's node
+    private boolean begin(ClientSlot client, Arrival arrival) {
+        if (backoff != null && !backoff.allows(client.node(), scheduler.nanos())) {
+            return false;
+        }
+        clients.begin(
+                client,
+                arrival.operation(),
+                arrival.retries(),
+                completion -> {
+                    if (backoff != null) {
+                        backoff.note(client.node(), completion, scheduler.nanos());
+                    }
+                });
+        return true;
     }
 
     /// The time limit for each step after the load: for the first answers, for the final reads, and for the nodes to agree.

@@ -45,7 +45,7 @@ final class Strikes {
 
     private static final long LEADER_INTERVAL = 50 * MILLI;
 
-    private static final String LOAD_OVER = "the load was over";
+    static final String LOAD_OVER = "the load was over";
 
     /// The longest wait for the moment of a strike.
     private static final long MOMENT_BOUND = 1_000 * MILLI;
@@ -88,7 +88,7 @@ final class Strikes {
     /// it.
     private final Map<Injection, Integer> holders = new HashMap<>();
 
-    /// @param over completes at the end of the load: then no strike begins any more, and the current ones are lifted
+    /// @param over completes at the end of the load, or of their [round][Rounds]: then no strike begins any more, and the current ones are lifted
     Strikes(
             Cluster cluster,
             Recorder recorder,
@@ -138,8 +138,9 @@ final class Strikes {
     /// Begins the strikes. Completes when the last one has been lifted, as planned or because the load is over.
     ///
     /// @param answers the number of operations that the cluster has answered so far
-    CompletableFuture<Void> run(LongSupplier answers) {
-        startedNanos = scheduler.nanos();
+    /// @param originNanos the time of the scheduler at which the load began
+    CompletableFuture<Void> run(LongSupplier answers, long originNanos) {
+        startedNanos = originNanos;
         List<Strike> foreground = new ArrayList<>();
         List<Strike> background = new ArrayList<>();
         List<Strike> relay = new ArrayList<>();
@@ -154,7 +155,7 @@ final class Strikes {
                 all.add(make(strike));
             }
         }
-        all.add(new Relay(cluster, triggers, load, this::makeInRelay).run(relay));
+        all.add(new Relay(cluster, triggers, load, this::makeInRelay).run(relay, startedNanos));
         all.add(
                 realTime
                         ? new Bursts(load, answers, this::inSuccessions)

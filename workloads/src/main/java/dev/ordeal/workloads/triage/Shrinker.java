@@ -106,6 +106,7 @@ final class Shrinker {
             // Each run of real programs takes seconds. So the steps come first that make all later
             // runs short, or that decide the id of the bug.
             endAtEvidence();
+            take(Endings.ofLastRound(best));
             milderFaults();
             take(Endings.of(best));
         }

@@ -107,7 +107,8 @@ final class ApplicationPlannerTest {
                                         new Measurements.Timer("db", 300 * SECOND, false)),
                                 plan.plan().strikes().stream().map(Strike::id).toList(),
                                 SITES,
-                                calibration);
+                                calibration,
+                                null);
                 search.learn(
                         search.delta(new Observation(result, "", "", 1, 0, Map.of(), measured)));
             }

@@ -20,6 +20,7 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.sim.Simulation;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -272,6 +273,70 @@ final class TriggersIT {
         assertThat(run.history().nemesis(NemesisEvent.FaultProbed.class))
                 .extracting(NemesisEvent.FaultProbed::evidence)
                 .containsExactly("done: hello", "exit code 1");
+    }
+
+    @Test
+    void aRoundBeginsAfterRecoveryAndWithoutTheStrikesOfThePreviousOne() throws IOException {
+        Scenario plan =
+                plan(
+                                "rename",
+                                new Strike(
+                                        0,
+                                        100 * MILLI,
+                                        60_000 * MILLI,
+                                        Faults.named("kill one"),
+                                        1),
+                                at("fsync new", true, "power one", 1),
+                                new Strike(0, 601 * MILLI, MILLI, Faults.named("pause one"), 1),
+                                new Strike(0, 2_500 * MILLI, MILLI, Faults.named("pause one"), 1))
+                        .until(3_000 * MILLI)
+                        .withTiming(
+                                Timing.CALM.withLaterRounds(
+                                        List.of(new Timing.Round(600 * MILLI, MILLI, MILLI))));
+        Outcome run = run(plan);
+
+        assertThat(struck(run)).extracting(strike -> strike.fault().id()).containsExactly(1, 4);
+        assertThat(struck(run).getLast().timeNanos() - struck(run).getFirst().timeNanos())
+                .isBetween(2_390 * MILLI, 2_410 * MILLI);
+        assertThat(run.history().nemesis(NemesisEvent.FaultSkipped.class))
+                .extracting(NemesisEvent.FaultSkipped::reason)
+                .containsExactly(
+                        "its event did not come",
+                        "the cluster had not recovered from the previous round");
+        assertThat(run.verdict()).isInstanceOf(Verdict.Valid.class);
+        assertThat(run.trace().syscalls().inStart()).isPositive();
+        assertThat(run(plan).trace().syscalls()).isEqualTo(run.trace().syscalls());
+    }
+
+    @Test
+    void theLoadEndsIfTheClusterDoesNotRecoverForTheNextRound() throws IOException {
+        Scenario plan =
+                plan(
+                                "rename",
+                                new Strike(0, MIDDLE, MILLI, Faults.named("kill one"), 1),
+                                new Strike(0, 500_000 * MILLI, MILLI, Faults.named("pause one"), 1))
+                        .until(600_000 * MILLI)
+                        .withTiming(
+                                Timing.CALM
+                                        .forApplication(0)
+                                        .withLaterRounds(
+                                                List.of(
+                                                        new Timing.Round(
+                                                                600 * MILLI, MILLI, MILLI))));
+        Path store = directory.resolve("store.py");
+        Files.writeString(
+                store,
+                Files.readString(store)
+                        .replace(
+                                "while True:",
+                                "while values:\n    listener.accept()[0].close()\nwhile True:"));
+        Outcome run = run(plan);
+
+        assertThat(struck(run)).hasSize(1);
+        assertThat(run.history().nemesis(NemesisEvent.LoadEnded.class))
+                .extracting(NemesisEvent.LoadEnded::reason)
+                .containsExactly("the cluster did not recover for the next round of faults");
+        assertThat(run.verdict()).isInstanceOf(Verdict.Violated.class);
     }
 
     @Test

@@ -253,6 +253,7 @@ public abstract class Program extends Node {
     /// Notes a call in the trace of the run.
     void traceCall(int call, long answer) {
         world.mix(31L * call + answer);
+        world.events.syscalls.count();
     }
 
     /// What one of Linux' clocks shows.

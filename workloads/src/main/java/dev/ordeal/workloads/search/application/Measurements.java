@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param activeNanos the virtual seconds in which an operation began, or a fault began or ended
 /// @param struck the ids of the strikes that took effect. Like the next two, it is measured only of applications
 /// @param calibration null unless the try had no strikes
+/// @param startCost null for applications, and if the nodes start cheaply
 public record Measurements(
         long activeNanos,
         long longestFaultNanos,
@@ -32,7 +33,8 @@ public record Measurements(
         List<Timer> timers,
         List<Integer> struck,
         List<Site> sites,
-        @Nullable Calibration calibration)
+        @Nullable Calibration calibration,
+        @Nullable StartCost startCost)
         implements Serializable {
     private static final List<String> RESTARTS = List.of("kill", "power", "stop");
 
@@ -70,7 +72,8 @@ public record Measurements(
                 List.copyOf(sites.keySet()),
                 isApplication && plan.plan().strikes().isEmpty()
                         ? Calibration.of(outcome, services, sites)
-                        : null);
+                        : null,
+                isApplication ? null : StartCost.of(plan, outcome).orElse(null));
     }
 
     /// Without what a search knows already.
@@ -82,7 +85,8 @@ public record Measurements(
                 timers.stream().filter(isNewTimer).toList(),
                 struck,
                 sites.stream().filter(isNewSite).toList(),
-                calibration);
+                calibration,
+                startCost);
     }
 
     private static long active(History history) {

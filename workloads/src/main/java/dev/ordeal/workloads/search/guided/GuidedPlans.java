@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Numbers the tries, and learns from them by generations. A try depends only on the seed and on earlier generations, so the tries are the
@@ -147,6 +148,9 @@ final class GuidedPlans implements PlanSource {
         if (index < planner.surveys()) {
             planner.learnSurvey(index, delta.observation());
         }
+        Optional.ofNullable(delta.observation().measurements())
+                .map(Measurements::startCost)
+                .ifPresent(cost -> planner.rounds.learn(index, cost));
         if (!entries.isEmpty()) {
             planner.corpus.keep(entries);
         }

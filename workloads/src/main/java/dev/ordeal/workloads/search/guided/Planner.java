@@ -51,6 +51,8 @@ final class Planner {
     /// Null unless the system is an application.
     final @Nullable ApplicationPlanner application;
 
+    final RoundPlanner rounds;
+
     private final Space space;
     private final Swarm swarm;
     private final boolean crashesFirstStart;
@@ -62,6 +64,7 @@ final class Planner {
     Planner(Space space) {
         this.space = space;
         swarm = new Swarm(space);
+        rounds = new RoundPlanner(space, swarm, events);
         crashesFirstStart = Tolerance.bearsCrashInFirstStart(space.system());
         application =
                 space.around() == null && Space.isApplication(space.base())
@@ -129,6 +132,9 @@ final class Planner {
                     new Candidate(space.around(), space.around().spec().time().toNanos());
             return index == surveys() ? finding : variant(finding, rng);
         }
+        if (rounds.plans(index)) {
+            return rounds.draw(index, drawnNodes(rng), drawnUnit(rng), rng);
+        }
         if (index < BRIEF_TRIES) {
             Candidate whole = fresh(rng);
             return new Candidate(
@@ -191,6 +197,12 @@ final class Planner {
     }
 
     private Candidate fresh(Rng rng) {
+        long unit = drawnUnit(rng);
+        Candidate load = swarm.drawn(drawnNodes(rng), unit, rng);
+        return withStrikes(load, window(load, 0, load.endNanos(), unit, rng));
+    }
+
+    private int drawnNodes(Rng rng) {
         List<Integer> counts =
                 Stream.concat(
                                 Weights.NODE_COUNTS.stream().filter(working::contains),
@@ -199,13 +211,13 @@ final class Planner {
                                         working.getFirst())
                                         .stream())
                         .toList();
+        return rng.oneOf(counts);
+    }
+
+    private long drawnUnit(Rng rng) {
         // A quick system still has timers of about a second, such as that for a lost SYN.
-        long unit =
-                rng.logBetween(
-                        electionNanos,
-                        Math.clamp(SECOND, 4 * electionNanos / 3, 3 * electionNanos));
-        Candidate load = swarm.drawn(rng.oneOf(counts), unit, rng);
-        return withStrikes(load, window(load, 0, load.endNanos(), unit, rng));
+        return rng.logBetween(
+                electionNanos, Math.clamp(SECOND, 4 * electionNanos / 3, 3 * electionNanos));
     }
 
     private Candidate withStrikes(Candidate calm, Window window) {

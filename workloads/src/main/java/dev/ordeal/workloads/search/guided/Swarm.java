@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.system.SystemOption;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Load;
+import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
@@ -21,6 +22,7 @@ import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.OperationMix;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,13 +106,59 @@ final class Swarm {
                         rng.percent(Weights.CUTS_RESET_PERCENT),
                         List.of());
         return new Candidate(
-                scenario(
-                        spec(size, rng.seed(), options),
-                        rng.percent(Weights.DEFAULT_OPERATION_MIX_PERCENT)
-                                ? OperationMix.NONE
-                                : rng.oneOf(List.of(OperationMix.values())),
-                        timing),
-                length);
+                scenario(spec(size, rng.seed(), options), drawnMix(rng), timing), length);
+    }
+
+    /// Joins [drawn][#drawn] tries as the rounds of one. Each keeps its length, rate and speeds, and the first gives the settings. Each has
+    /// new keys, so that it overwrites no evidence, and the judge gets short histories.
+    ///
+    /// @param recoveryNanos the pause of the load before each later round
+    Candidate joined(List<Candidate> rounds, long recoveryNanos, Rng rng) {
+        List<RunPlan.Period> periods = new ArrayList<>();
+        List<Timing.Round> later = new ArrayList<>();
+        long endNanos = 0;
+        int keys = 0;
+        int clients = 0;
+        for (Candidate round : rounds) {
+            RunSpec own = round.whole().spec();
+            if (!periods.isEmpty()) {
+                Timing speeds = Objects.requireNonNull(round.whole().timing());
+                later.add(new Timing.Round(endNanos, speeds.latencyNanos(), speeds.syncNanos()));
+                endNanos += recoveryNanos;
+            }
+            boolean isLast = periods.size() == rounds.size() - 1;
+            periods.add(
+                    new RunPlan.Period(
+                            endNanos,
+                            endNanos + (isLast ? round.longestNanos() : round.endNanos()),
+                            own.rate(),
+                            drawnMix(rng),
+                            space.either(Space.Part.KEYS, 0, keys),
+                            own.keys()));
+            endNanos += round.endNanos();
+            keys += own.keys();
+            clients = Math.max(clients, own.clients());
+        }
+        Scenario first = rounds.getFirst().whole();
+        Size size =
+                new Size(
+                        first.spec().nodes(),
+                        clients,
+                        Math.round(first.spec().rate()),
+                        keys,
+                        periods.getLast().toNanos(),
+                        first.spec().timeout().toNanos());
+        RunSpec spec = spec(size, first.spec().seed(), first.spec().options());
+        return new Candidate(
+                first.with(spec, RunPlan.of(spec, periods))
+                        .withTiming(Objects.requireNonNull(first.timing()).withLaterRounds(later)),
+                endNanos);
+    }
+
+    private static OperationMix drawnMix(Rng rng) {
+        return rng.percent(Weights.DEFAULT_OPERATION_MIX_PERCENT)
+                ? OperationMix.NONE
+                : rng.oneOf(List.of(OperationMix.values()));
     }
 
     private Map<String, String> drawnOptions(Rng rng) {

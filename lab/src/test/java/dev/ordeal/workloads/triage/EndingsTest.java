@@ -1,0 +1,47 @@
+package dev.ordeal.workloads.triage;
+
+import static dev.ordeal.workloads.search.strategy.Window.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.guided.ExploredStore;
+import dev.ordeal.workloads.sim.Simulation;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class EndingsTest {
+    @Test
+    void theLastRoundWithStrikesMovesToTheBeginningWithItsSpeeds() {
+        RunSpec spec = ExploredStore.spec("etcd", 3).withTime(Duration.ofSeconds(9));
+        Scenario oneRound =
+                Scenario.of(spec, Simulation.calm(spec))
+                        .withTiming(Timing.CALM)
+                        .withStrikes(List.of(pause(1, SECOND), pause(2, 5 * SECOND)));
+        Scenario plan =
+                oneRound.withTiming(
+                        Timing.CALM.withLaterRounds(
+                                List.of(
+                                        new Timing.Round(3 * SECOND, 10, 20),
+                                        new Timing.Round(8 * SECOND, 30, 40))));
+
+        Scenario ending = Endings.ofLastRound(plan).getFirst();
+
+        assertThat(ending.plan().strikes()).containsExactly(pause(2, 2 * SECOND));
+        assertThat(ending.spec().time()).hasSeconds(6);
+        assertThat(ending.timing())
+                .isEqualTo(
+                        Timing.CALM
+                                .withSpeeds(10, 20)
+                                .withLaterRounds(List.of(new Timing.Round(5 * SECOND, 30, 40))));
+        assertThat(Endings.ofLastRound(oneRound)).isEmpty();
+    }
+
+    private static Strike pause(int id, long atNanos) {
+        return new Strike(id, atNanos, SECOND, Faults.named("pause one"), 1);
+    }
+}

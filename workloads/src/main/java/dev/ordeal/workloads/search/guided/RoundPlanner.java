@@ -1,0 +1,142 @@
+package dev.ordeal.workloads.search.guided;
+
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Chore;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.Arrival;
+import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.application.StartCost;
+import dev.ordeal.workloads.search.coverage.Candidate;
+import dev.ordeal.workloads.search.strategy.Bursts;
+import dev.ordeal.workloads.search.strategy.EventCatalog;
+import dev.ordeal.workloads.search.strategy.FaultStrategy;
+import dev.ordeal.workloads.search.strategy.RestartBudget;
+import dev.ordeal.workloads.search.strategy.Weights;
+import dev.ordeal.workloads.search.strategy.Window;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/// Draws tries with several rounds of faults, for replicated systems whose start is expensive. Every second try is one, and half of those
+/// restart no node. The other tries stay short, because they vary the settings, and test first starts and empty logs.
+final class RoundPlanner {
+    /// The tries before this one are surveys, or brief.
+    private static final int FIRST_TRY = 6;
+
+    private static final int MAX_ROUNDS = 8;
+
+    /// The load of a try may cost as much as this many first starts. A longer try would save little, and take too long to shrink.
+    private static final int STARTS_PER_LOAD = 8;
+
+    /// Of planned restarts, of which many wait for an event that never comes.
+    private static final int RESTARTS_PER_NODE = 8;
+
+    private final Space space;
+    private final Swarm swarm;
+    private final EventCatalog events;
+    private final Set<String> triedCrashPoints = new HashSet<>();
+
+    /// The longest load that the survey's start justifies; 0 if the start is cheap.
+    private long maxLoadNanos;
+
+    RoundPlanner(Space space, Swarm swarm, EventCatalog events) {
+        this.space = space;
+        this.swarm = swarm;
+        this.events = events;
+    }
+
+    /// Takes a try of the generation that is over.
+    void learn(int index, StartCost cost) {
+        if (index == 0) {
+            maxLoadNanos = STARTS_PER_LOAD * cost.inSecondsOfLoad() * Window.SECOND;
+        }
+        triedCrashPoints.addAll(cost.crashPoints());
+    }
+
+    boolean plans(int index) {
+        return maxLoadNanos > 0
+                && index >= FIRST_TRY
+                && index % 2 == 0
+                && !space.fixed().contains(Space.Part.TIME)
+                // The price of test commands is in the commands.
+                && space.base().workload().own().map(OwnLoad::pace).isEmpty();
+    }
+
+    Candidate draw(int index, int nodes, long electionNanos, Rng rng) {
+        boolean hasOtherFaults =
+                space.faults(nodes).stream()
+                        .anyMatch(fault ->
+                                !RestartBudget.restarts(fault) && !(fault instanceof Chore));
+        boolean restarts = (index - FIRST_TRY) % 4 != 0 || nodes == 1 || !hasOtherFaults;
+        RestartBudget budget =
+                new RestartBudget(restarts ? RESTARTS_PER_NODE * nodes : 0, triedCrashPoints);
+        long recoveryNanos = Window.SECOND + 2 * electionNanos;
+        List<Candidate> rounds = new ArrayList<>();
+        List<Window> windows = new ArrayList<>();
+        List<Strike> strikes = new ArrayList<>();
+        long fromNanos = 0;
+        do {
+            Candidate round = swarm.drawn(nodes, electionNanos, rng);
+            rounds.add(round);
+            Window window = budget.narrow(window(rounds, fromNanos, electionNanos, rng));
+            windows.add(window);
+            strikes.addAll(budget.spend(within(window, FaultStrategy.drawSome(window)), nodes));
+            fromNanos = window.toNanos() + recoveryNanos;
+        } while (rounds.size() < MAX_ROUNDS
+                && fromNanos < maxLoadNanos
+                && !(restarts && budget.isSpent()));
+        Candidate load = swarm.joined(rounds, recoveryNanos, rng);
+        List<Arrival> arrivals = new ArrayList<>();
+        for (Window window : windows) {
+            List<Arrival> own = arrivals(load, window.fromNanos(), window.toNanos());
+            arrivals.addAll(
+                    rng.percent(Weights.BURSTS_PERCENT)
+                            ? Bursts.around(within(window, strikes), own, window)
+                            : own);
+        }
+        arrivals.addAll(arrivals(load, load.endNanos(), Long.MAX_VALUE)); // For new tails.
+        return new Candidate(load.whole().withArrivals(arrivals), load.endNanos())
+                .continued(0, strikes, load.endNanos());
+    }
+
+    private static List<Arrival> arrivals(Candidate load, long fromNanos, long toNanos) {
+        return load.whole().plan().arrivals().stream()
+                .filter(arrival -> arrival.atNanos() >= fromNanos && arrival.atNanos() < toNanos)
+                .toList();
+    }
+
+    /// The window of the last of these rounds. Whether cuts reset connections is decided by the first.
+    private Window window(List<Candidate> rounds, long fromNanos, long electionNanos, Rng rng) {
+        Candidate round = rounds.getLast();
+        Timing speeds = Objects.requireNonNull(round.whole().timing());
+        Timing timing =
+                Objects.requireNonNull(rounds.getFirst().whole().timing())
+                        .withSpeeds(speeds.latencyNanos(), speeds.syncNanos());
+        return new Window(
+                round.whole().spec().with(space.faults(round.whole().spec().nodes())),
+                fromNanos,
+                fromNanos + round.endNanos(),
+                electionNanos,
+                timing,
+                space.pace(),
+                events,
+                rng);
+    }
+
+    /// The strikes that begin in a window, cut off at its end.
+    private static List<Strike> within(Window window, List<Strike> strikes) {
+        return strikes.stream()
+                .filter(strike ->
+                        strike.atNanos() >= window.fromNanos()
+                                && strike.atNanos() < window.toNanos())
+                .map(strike ->
+                        strike.lasting(
+                                Math.min(
+                                        strike.durationNanos(),
+                                        window.toNanos() - strike.atNanos())))
+                .toList();
+    }
+}
