@@ -10,8 +10,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -100,25 +103,37 @@ final class RequestLanes {
         }
     }
 
-    /// The evidence of a wrong total is only the read that saw it, so this looks among the earlier operations on its key.
+    /// The evidence of a wrong total or row may be only the read that saw it, and the operation that created its key. So this looks
+    /// among the earlier operations of other kinds on that key, if they wrote to what the read asked for.
     private Optional<Race> raceBehindReads(ReportedRun run, List<Operation> evidence) {
-        List<RecordedExchange> calls = calls(evidence).toList();
-        if (calls.stream().anyMatch(RecordedExchange::isWrite)) {
+        List<Operation> reads =
+                evidence.stream()
+                        .filter(operation -> writes(operation).findAny().isEmpty())
+                        .toList();
+        if (reads.isEmpty()) {
             return Optional.empty();
         }
-        Operation read = evidence.getLast();
+        Set<String> targets =
+                calls(reads).map(RecordedExchange::target).collect(Collectors.toSet());
+        Set<String> kinds = evidence.stream().map(Operation::f).collect(Collectors.toSet());
+        Set<Object> keys =
+                evidence.stream()
+                        .map(Operation::key)
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.toSet());
         List<Operation> earlier =
-                IntStream.range(0, read.index())
+                IntStream.range(0, reads.getLast().index())
                         .mapToObj(run.history()::operation)
+                        .filter(operation -> !kinds.contains(operation.f()))
+                        .filter(operation -> keys.isEmpty() || keys.contains(operation.key()))
                         .filter(operation ->
-                                read.key() == null || read.key().equals(operation.key()))
+                                writes(operation).anyMatch(call -> targets.contains(call.target())))
                         .toList();
-        return Race.among(earlier, traces)
-                .filter(found ->
-                        calls.stream()
-                                .anyMatch(call ->
-                                        call.target()
-                                                .equals(found.first().read().exchange().target())));
+        return Race.among(earlier, traces);
+    }
+
+    private Stream<RecordedExchange> writes(Operation operation) {
+        return calls(List.of(operation)).filter(RecordedExchange::isWrite);
     }
 
     private Stream<RecordedExchange> calls(List<Operation> of) {

@@ -69,6 +69,17 @@ final class RequestLanesTest {
     }
 
     @Test
+    void aRaceOutsideTheEvidenceIsShownIfItWroteWhatTheEvidenceRead() throws IOException {
+        TracedRun related =
+                new TracedRun(1, 2).withRace(1, 2, "UPDATE 1").withEvidenceReading("event");
+        TracedRun unrelated =
+                new TracedRun(1, 2).withRace(1, 2, "UPDATE 1").withEvidenceReading("users");
+
+        assertThat(lanes(related).race().orElseThrow()).startsWith("#0 and #1 overlapped");
+        assertThat(lanes(unrelated).race()).isEmpty();
+    }
+
+    @Test
     void aDamagedFileHasNoLanes() throws IOException {
         TracedRun run = new TracedRun(1, 2).withRace(1, 2, "UPDATE 1");
         run.lines.add("{\"sent\":");

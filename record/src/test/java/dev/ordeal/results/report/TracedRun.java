@@ -20,6 +20,9 @@ final class TracedRun {
 
     final List<String> lines = new ArrayList<>(List.of("{\"credential\":\"t0ken-of-the-buyer\"}"));
 
+    private String laterOperations = "";
+    private List<Integer> evidence = List.of(0, 1);
+
     /// The service `web` reads them with these threads.
     TracedRun(int firstThread, int secondThread) {
         exchange(
@@ -76,6 +79,23 @@ final class TracedRun {
         lines.add(line.put("request", request).put("response", response).toString());
     }
 
+    /// Adds #2, which writes to the event, and #3, which reads this table. Only these two are then the evidence.
+    TracedRun withEvidenceReading(String table) {
+        exchange(110, 130, "client", 100, "web", 1, "POST /close", "200");
+        query(112, 120, "web", 1, "UPDATE event SET open = false", "UPDATE 1");
+        exchange(210, 230, "client", 100, "web", 1, "GET /count", "200 3");
+        query(212, 220, "web", 1, "SELECT " + table, "sold=3");
+        laterOperations =
+                """
+                {"time":109000000,"process":0,"type":"invoke","f":"close","node":"web"}
+                {"time":130000001,"process":0,"type":"ok","f":"close"}
+                {"time":209000000,"process":0,"type":"invoke","f":"count","node":"web"}
+                {"time":230000001,"process":0,"type":"ok","f":"count"}
+                """;
+        evidence = List.of(2, 3);
+        return this;
+    }
+
     ReportedRun report(Path folder, String sentence) throws IOException {
         RunDirectory directory = new RunDirectory(folder);
         for (String node : List.of("web", "db", "worker")) {
@@ -90,11 +110,11 @@ final class TracedRun {
                 {"time":95000001,"process":1,"type":"ok","f":"buy"}
                 """;
         Verdict verdict =
-                new Verdict.Violated(sentence, List.of(new Evidence("", sentence, List.of(0, 1))));
+                new Verdict.Violated(sentence, List.of(new Evidence("", sentence, evidence)));
         return ReportedRun.in(
                 directory,
                 SampleRun.facts(SampleRun.Shape.small()),
-                TinyRun.history(folder, history),
+                TinyRun.history(folder, history + laterOperations),
                 List.of(),
                 new Judgement(List.of(new Finding("seats", verdict, Map.of()))));
     }

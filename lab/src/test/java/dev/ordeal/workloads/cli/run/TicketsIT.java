@@ -48,13 +48,14 @@ final class TicketsIT {
     void aSeatIsSoldTwiceWithoutTheLock() throws Exception {
         assertThat(runWith("key", "disk:slow"))
                 .contains("VIOLATED: one order for a seat")
+                .containsPattern("overlapped.* from SELECT box_event, and then both sent UPDATE")
                 .endsWith("exit code 1");
     }
 
     @Test
     void aLostAnswerChargesTwiceWithoutTheKey() throws Exception {
         assertThat(runWith("lock", "outside:lost"))
-                .contains("VIOLATED: charged once")
+                .contains("VIOLATED: charged once", "sent the same request again")
                 .endsWith("exit code 1");
     }
 
