@@ -303,6 +303,7 @@ final class DocumentsIT {
     @Test
     void historiesAreJudgedAsThePageSays() throws Exception {
         carryOut("reference/histories.md");
+        carryOut("reference/answers.md");
     }
 
     @Execution(ExecutionMode.CONCURRENT)
