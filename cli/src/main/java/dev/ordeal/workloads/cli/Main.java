@@ -62,7 +62,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "ordeal",
         description =
-                "Chaos testing, linearizability checking and deterministic simulation, for databases and applications.",
+                "Finds consistency and crash-recovery bugs in databases and applications, with fault injection and deterministic simulation.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "%nTo begin with:%n",

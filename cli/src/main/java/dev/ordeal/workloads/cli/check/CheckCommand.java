@@ -38,19 +38,19 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         description =
-                "Judges recorded histories of any system, or the record of an earlier run. It prints a report for one input, and a table for several.",
+                {"Checks recorded histories of any system, or checks an earlier run again.", "It prints a report for one input, and a table for several."},
         exitCodeListHeading =
-                "%nExit codes (for several inputs, the first in this list that applies to one of them):%n",
+                "%nExit codes (with several inputs, the first that applies to any of them):%n",
         exitCodeList = {
             "1:violated",
             "255:the tool itself failed",
-            "254:bad arguments, or an input that cannot be judged (the others are still judged)",
+            "254:bad arguments, or an input that cannot be checked (the others are still checked)",
             "2:undecided",
             "0:valid"
         },
         footer = {
             "",
-            "Ctrl-C stops the judge. It still reports the results so far; the rest is undecided.",
+            "Ctrl-C stops the check and prints the results so far. The remaining inputs are undecided.",
             "",
             "Examples:",
             "  ordeal check history.jsonl --model register",
@@ -64,9 +64,9 @@ public final class CheckCommand extends OrdealCommand {
             arity = "1..*",
             converter = RunPath.class,
             description = {
-                "A file with a history, judged by --model. Each line is a JSON object with time, process, type, f, key and value, unless the file has another --format.",
-                "A run, judged by its own checks: its directory, its name, or a part of the name that no other run has.",
-                "Another directory, for every run and every history in it."
+                "A history file, checked against --model. Each line is a JSON object with time, process, type, f, key and value, unless the file has another --format.",
+                "A run, checked as it was originally: its directory, its name, or a unique part of the name.",
+                "Any other directory: every run and history in it."
             })
     private List<Path> paths;
 
@@ -79,7 +79,7 @@ public final class CheckCommand extends OrdealCommand {
             paramLabel = "ENGINE",
             completionCandidates = Engines.class,
             description =
-                    "The algorithm that decides whether a history is linearizable: ${COMPLETION-CANDIDATES}. auto selects one for each key, and the report names it and the reason. Default: ${DEFAULT-VALUE}.")
+                    "The linearizability algorithm: ${COMPLETION-CANDIDATES}. auto picks one for each key, and the report says which and why. Default: ${DEFAULT-VALUE}.")
     private String engine = Linearizability.AUTO;
 
     @Option(
@@ -93,7 +93,7 @@ public final class CheckCommand extends OrdealCommand {
     @Option(
             names = "--json",
             description =
-                    "Print only JSON on standard output: one line with one object for each input.")
+                    "Print only JSON on standard output, one line per input.")
     private boolean json;
 
     @Option(
@@ -114,7 +114,7 @@ public final class CheckCommand extends OrdealCommand {
             names = "--junit",
             paramLabel = "FILE",
             description =
-                    "Write the results as JUnit XML for build servers: a test suite for each input, a test case for each check.")
+                    "Write the results as JUnit XML for CI: a test suite for each input, a test case for each check.")
     private @Nullable Path junit;
 
     @Mixin private ShardOption shard = new ShardOption();

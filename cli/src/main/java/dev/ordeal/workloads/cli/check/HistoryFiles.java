@@ -37,7 +37,7 @@ final class HistoryFiles implements Serializable {
             paramLabel = "FORMAT",
             completionCandidates = Names.class,
             description =
-                    "The format of the histories: ${COMPLETION-CANDIDATES}. Default: recognized from each file.")
+                    "The format of the histories: ${COMPLETION-CANDIDATES}. Default: detected from each file.")
     private @Nullable String format;
 
     @Option(
@@ -45,7 +45,7 @@ final class HistoryFiles implements Serializable {
             paramLabel = "MEANING",
             completionCandidates = Meanings.class,
             description =
-                    "What nil as the result of a read means in Jepsen's formats: absent (the key had no value) or unknown (any value is possible, as in Knossos). Default: absent.")
+                    "What a read of nil means in Jepsen's formats: absent (the key had no value) or unknown (any value is possible, as in Knossos). Default: absent.")
     private @Nullable String nil;
 
     @Option(
@@ -70,7 +70,7 @@ final class HistoryFiles implements Serializable {
     @Option(
             names = "--sort",
             description =
-                    "Sort the lines by time first. For a file that joins the logs of several clients.")
+                    "Sort the lines by time first. Use it for a file that concatenates the logs of several clients.")
     private boolean sorted;
 
     @Option(
@@ -78,7 +78,7 @@ final class HistoryFiles implements Serializable {
             paramLabel = "NAMES",
             split = ",",
             description =
-                    "What operations are that have other names in the model: set=put,del=delete. Or the names of the operations 0, 1, 2, … in files that contain only these numbers (Porcupine, TiPocket): get,put,delete.")
+                    "Map your operation names to the model's: set=put,del=delete. If the file numbers its operations 0, 1, 2, … (Porcupine, TiPocket), list their names in order: get,put,delete.")
     private List<String> operations = List.of();
 
     @Option(
@@ -86,12 +86,12 @@ final class HistoryFiles implements Serializable {
             paramLabel = "RULES",
             split = ",",
             description =
-                    "What fields or columns with names of your own are: op_type=op,sent=value,got=result. The roles are client, op, type, key, value, expected, new, result, status, error, time, start, end, duration, version, node, index and ignored.")
+                    "Map your field or column names to roles: op_type=op,sent=value,got=result. The roles are client, op, type, key, value, expected, new, result, status, error, time, start, end, duration, version, node, index and ignored.")
     private List<String> fields = List.of();
 
     @Option(
             names = "--strict-types",
-            description = "Treat the number 5 and the text \"5\" as different values and keys.")
+            description = "Treat the number 5 and the string \"5\" as different values and keys.")
     private boolean strictTypes;
 
     @Option(
@@ -99,13 +99,13 @@ final class HistoryFiles implements Serializable {
             paramLabel = "RULES",
             split = ",",
             description =
-                    "What answers mean where the model's table does not say it, or says otherwise: put=ignored,cas=0:done,incr=old,get.ok=found. An undecided verdict names the rule that it needs.")
+                    "Define or override what responses mean: put=ignored,cas=0:done,incr=old,get.ok=found. If a response is ambiguous, the verdict names the rule to add.")
     private List<String> answers = List.of();
 
     @Option(
             names = "--join",
             description =
-                    "Judge the files of a directory that are named after clients as one history, also if their times do not overlap or they name the same client.")
+                    "Treat a directory of per-client files as one history, even if their times do not overlap or they name the same client.")
     private boolean join;
 
     @Option(
@@ -113,14 +113,14 @@ final class HistoryFiles implements Serializable {
             paramLabel = "NAMES",
             split = ",",
             description =
-                    "Leave out operations that have nothing to do with the object, such as crash,sleep.")
+                    "Skip operations that are unrelated to the model, such as crash,sleep.")
     private List<String> ignored = List.of();
 
     @Option(
             names = "--clock-skew",
             paramLabel = "DURATION",
             description =
-                    "By how much the clocks of the clients may differ (5ms). Operations that are closer count as concurrent.")
+                    "The maximum skew between the clients' clocks, such as 5ms. Operations that are closer together than this count as concurrent.")
     private Duration clockSkew = Duration.ZERO;
 
     static final class Names extends Choices {

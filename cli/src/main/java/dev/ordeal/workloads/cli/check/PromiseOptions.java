@@ -42,14 +42,14 @@ final class PromiseOptions {
             paramLabel = "MODEL",
             completionCandidates = Names.class,
             description =
-                    "The object whose operations the history contains: ${COMPLETION-CANDIDATES}. set-full is a set whose reads may be late, log has offsets as in Kafka, and the last two are transactions. A model from --plugins has its own name, or that of its class.")
+                    "The data type to check the history against: ${COMPLETION-CANDIDATES}. set-full is a set whose reads may be stale, log has offsets as in Kafka, and the last two are transactions. For a model from --plugins, give its name or class name.")
     private @Nullable String model;
 
     @Option(
             names = "--initial",
             paramLabel = "VALUE",
             description =
-                    "The value of the object before the first operation, as JSON or text; or of each key, {\"x\": 0, \"y\": 0}. Both also for transactions. For registers, kv, get-and-set, counter, sets, queues and lists (their elements, [1, 2]), multi-register and bank (a map, or a list of balances), semaphore (its number of permits, required) and bounded-queue (its capacity, required).")
+                    "The initial state, as JSON or plain text: one value, or one per key as in {\"x\": 0, \"y\": 0}. It applies to registers, kv, get-and-set, counter and transactions; to sets, queues and lists (their elements, [1, 2]); and to multi-register and bank (a map, or a list of balances). It is required for semaphore (the number of permits) and bounded-queue (the capacity).")
     private @Nullable String initial;
 
     @Option(
@@ -58,7 +58,7 @@ final class PromiseOptions {
             completionCandidates = Levels.class,
             converter = OurName.class,
             description =
-                    "The consistency level that the history must have: ${COMPLETION-CANDIDATES}. The first two are for any single object, the next four for registers, the others for transactions. For a bank, snapshot-isolation judges only the total. Default: linearizable; for transactions, strict-serializable.")
+                    "The consistency level to check: ${COMPLETION-CANDIDATES}. The first two are for any single object, the next four for registers, the others for transactions. For a bank, snapshot-isolation checks only the total. Default: linearizable; for transactions, strict-serializable.")
     private @Nullable String consistency;
 
     @Option(

@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Verifies a recorded verdict against its history.",
-            "For a valid history it replays the witness, an order of all operations, on the model. For a violation it tries all orders of the core, the few operations that prove it. Checks that have neither are run again.",
-            "It does not verify the sentences in the report."
+            "For a valid history it replays the witness, an order of all operations, on the model. For a violation it tries all orders of the core, the few operations that prove it. All other checks are run again.",
+            "The explanations in the report are not verified."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -57,7 +57,7 @@ public final class VerifyCommand extends OrdealCommand {
             converter = RunPath.class,
             description = {
                 "A run with its verdict.json: its directory or its name.",
-                "Or a file with a history; then add --verdict, --model and the other options that ordeal check had."
+                "Or a history file, with --verdict, --model and the other options that you gave to ordeal check."
             })
     private Path path;
 

@@ -11,10 +11,10 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "doctor",
         description =
-                "Reports which clusters and faults this machine can run, what is missing, and how to install it.",
+                "Reports what works on this machine, and how to install what is missing.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:clusters of processes can run, even if other things are missing",
+            "0:Ordeal can run here, even if optional tools are missing",
             "255:no cluster can run"
         })
 public final class DoctorCommand extends OrdealCommand {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "systems",
         description =
-                "Lists the systems that Ordeal can test: what they promise, and their versions, modes and downloads.")
+                "Lists the built-in systems, with their guarantees, versions and modes.")
 public final class SystemsCommand extends OrdealCommand {
     @Parameters(
             paramLabel = "NAME",

@@ -21,11 +21,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "init",
         description =
-                "Writes templates for testing your own system: an ordeal.yaml that describes it, and a client program.",
+                {"Creates an ordeal.yaml for your system, from a template or a compose file.", "The template comes with a client program."},
         footer = {
             "",
             "To try an example first: ordeal init --example",
-            "docs/README.md continues with it, and docs/your-system.md explains every line of ordeal.yaml."
+            "docs/README.md walks through the example, and docs/your-system.md explains ordeal.yaml."
         })
 public final class InitCommand extends OrdealCommand {
     private static final String SERVER_FLAGS =
@@ -54,7 +54,7 @@ public final class InitCommand extends OrdealCommand {
             names = "--from",
             paramLabel = "FILE",
             description =
-                    "Describe the application of this compose file, for virtual time. It needs no client program.")
+                    "Describe the application in this compose file, to run it in virtual time. No client program is needed.")
     private @Nullable Path compose;
 
     @Override

@@ -43,8 +43,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bisect",
         description = {
-            "Finds the first revision of your Git repository that has the bug of a finding.",
-            "It builds each revision in a copy of the repository, and tests it as ordeal retest does. It skips revisions that do not build, or whose retest cannot tell."
+            "Finds the Git commit that introduced a bug.",
+            "It builds each revision in a copy of the repository, and tests it as ordeal retest does. It skips revisions that do not build, or whose retest is inconclusive."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -71,7 +71,7 @@ public final class BisectCommand extends OrdealCommand {
             arity = "0..1",
             paramLabel = "FINDING",
             converter = RunPath.class,
-            description = "A file of ordeal keep, a plan.json, or a run.")
+            description = "A file written by ordeal keep, a plan.json, or a run.")
     private @Nullable Path path;
 
     @Option(
@@ -92,14 +92,14 @@ public final class BisectCommand extends OrdealCommand {
             names = "--seeds",
             paramLabel = "N",
             description =
-                    "For --cluster sim: the number of seeds to simulate where the plan is valid. 0: none. Default: ${DEFAULT-VALUE}.")
+                    "For --cluster sim: how many further seeds to try on a revision that passes the plan. 0: none. Default: ${DEFAULT-VALUE}.")
     private int seeds = 200;
 
     @Option(
             names = "--program",
             paramLabel = "PATH",
             description =
-                    "The Ordeal that tests a revision, called in the directory of its files. Default: this one for a system with an ordeal.yaml, otherwise ./ordeal.")
+                    "The Ordeal executable that tests each revision, run in that revision's checkout. Default: this one for a system with an ordeal.yaml, otherwise ./ordeal.")
     private @Nullable String program;
 
     @Option(

@@ -43,14 +43,14 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "nightly",
         description = {
-            "Runs the campaigns of a suite, and compares the violations with those of earlier nightly runs.",
-            "An interrupted nightly run goes on with the same command. docs/nightly.md explains the file."
+            "Runs a suite of tests, and reports which violations are new since earlier nights.",
+            "To resume an interrupted run, repeat the command. docs/nightly.md explains suite files."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:no violation, or only known ones",
-            "1:a new violation (with fail_on: unlisted, any that is not listed), or a stored run with another verdict",
-            "2:no new violation, and too little was tested",
+            "1:a new violation (with fail_on: unlisted, any that is not listed), or a stored run whose verdict changed",
+            "2:no new violation, but too little was tested",
             "254:bad arguments, or an invalid suite",
             "255:the environment of a campaign is broken, or the tool itself failed"
         },
@@ -64,19 +64,19 @@ public final class NightlyCommand extends OrdealCommand {
     /// GitHub shows at most ten annotations of a kind for each step.
     private static final int MAX_ANNOTATIONS = 10;
 
-    @Parameters(paramLabel = "SUITE", arity = "0..1", description = "The file with the campaigns.")
+    @Parameters(paramLabel = "SUITE", arity = "0..1", description = "The YAML file that lists the campaigns.")
     private @Nullable Path file;
 
     @Option(
             names = "--rejudge",
             description =
-                    "First judge the stored runs again, and report those with another verdict than before. The suite is optional then.")
+                    "First check the stored runs again, and report those whose verdict has changed. SUITE is then optional.")
     private boolean rejudge;
 
     @Option(
             names = "--budget",
             paramLabel = "DURATION",
-            description = "The time for all campaigns. Default: that of the suite.")
+            description = "The total time for all campaigns. Default: the suite's budget.")
     private @Nullable Duration budget;
 
     @Option(

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "compare",
-        description = "Prints what differs between two runs, and their figures side by side.",
+        description = "Compares the settings and statistics of two runs.",
         footer = {
             "",
             "Example: ordeal results compare results/runs/20260301-120000-register results/latest"

@@ -25,9 +25,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Writes a run as a trace for Perfetto, with every operation, fault and role of a node.",
+            "Exports a run as a Perfetto trace, with every operation, fault and node role.",
             "Open it at https://ui.perfetto.dev, which reads the file on your machine, or in chrome://tracing.",
-            "Of a long run, report.html shows only a part of the operations."
+            "This is useful for long runs, where report.html shows only some of the operations."
         },
         footer = {"", "Example: ordeal export results/latest --as perfetto"})
 public final class ExportCommand extends OrdealCommand {
@@ -52,7 +52,7 @@ public final class ExportCommand extends OrdealCommand {
             names = "--to",
             paramLabel = "FILE",
             description =
-                    "The file. It is compressed if its name ends with .gz. Default: trace.json.gz in the run directory.")
+                    "The output file. It is compressed if its name ends with .gz. Default: trace.json.gz in the run directory.")
     private @Nullable Path to;
 
     @Override

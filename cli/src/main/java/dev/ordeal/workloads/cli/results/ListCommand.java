@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "list",
-        description = "Lists the latest runs, and brings results/index.html up to date.",
+        description = "Lists the latest runs, and updates results/index.html.",
         footer = {"", "Example: ordeal results list etcd partition violated"})
 final class ListCommand extends OrdealCommand {
     @Parameters(

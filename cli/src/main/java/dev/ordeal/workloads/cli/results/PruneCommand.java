@@ -17,12 +17,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "prune",
         description = {
-            "Deletes the oldest runs, beyond any of the given limits.",
-            "It keeps results/latest, runs that may still go on, runs with a violation, and those that a signature of ordeal nightly needs."
+            "Deletes the oldest runs that exceed any of the given limits.",
+            "It keeps results/latest, runs that may still be in progress, runs with a violation, and runs that ordeal nightly refers to."
         },
         footer = {"", "Example: ordeal results prune --days 30 --size 20"})
 final class PruneCommand extends OrdealCommand {
-    @Option(names = "--runs", paramLabel = "N", description = "Keep at most this number of runs.")
+    @Option(names = "--runs", paramLabel = "N", description = "Keep at most this many runs.")
     private int runs = Retention.ALL.runs();
 
     @Option(
@@ -34,10 +34,10 @@ final class PruneCommand extends OrdealCommand {
     @Option(
             names = "--size",
             paramLabel = "GB",
-            description = "Keep at most this number of gigabytes.")
+            description = "Keep at most this many gigabytes.")
     private double gigabytes = Double.MAX_VALUE;
 
-    @Option(names = "--violated", description = "Delete also runs with a violation.")
+    @Option(names = "--violated", description = "Also delete runs with a violation.")
     private boolean violated;
 
     @Option(names = "--dry-run", description = "Delete nothing, and list what would be deleted.")

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "serve",
         description = {
-            "Shows the results directory on http://127.0.0.1, for example through an SSH tunnel. Only this machine can connect, and only read.",
+            "Serves the results directory on http://127.0.0.1.", "The server is read-only and accepts only local connections, for example from an SSH tunnel.",
             "On your own machine you can open results/index.html without it."
         })
 public final class ServeCommand extends OrdealCommand {

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "timing",
         description =
-                "Prints the timeline of a run as a table, with a column for each node: roles, terms, votes, starts and faults. After several runs it lists their verdicts.",
+                {"Prints the timeline of a run, with a column for each node.", "It shows roles, terms, votes, starts and faults. Given several runs, it also lists their verdicts."},
         footer = {
             "",
             "The report.html of the run shows the same timeline as a picture, which you can zoom and search.",
@@ -72,7 +72,7 @@ public final class TimingCommand extends OrdealCommand {
             names = "--width",
             paramLabel = "N",
             description =
-                    "The maximum number of characters in a line, at least 40. Default: the width of the terminal, or 120 without one.")
+                    "The maximum line width, at least 40. Default: the width of the terminal, or 120 without one.")
     private @Nullable Integer width;
 
     @Override

@@ -14,9 +14,9 @@ final class DiskOption {
             names = "--disk",
             paramLabel = "KIND",
             description = {
-                "The disks of --cluster virtual under the faults power and disk. Default: the seed draws one, and a plan keeps its own.",
-                "strict: they leave what ext4, XFS or btrfs can leave.",
-                "lenient: any fsync makes all earlier directory changes durable, and no write is short."
+                "How the disks of --cluster virtual behave under power and disk faults. Default: chosen by the seed, or taken from the plan.",
+                "strict: any outcome that ext4, XFS or btrfs allows.",
+                "lenient: any fsync makes all earlier directory changes durable, and there are no short writes."
             })
     private @Nullable String name;
 

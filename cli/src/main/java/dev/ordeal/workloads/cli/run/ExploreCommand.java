@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "explore",
         description =
-                "Searches for a violation in virtual time. It chooses faults, loads and settings itself, learns from each try, and shrinks and explains what it finds.",
+                {"Searches for bugs in a deterministic simulation, then shrinks and explains them.", "It makes many short runs (tries) in virtual time. It chooses their faults, load and settings itself, guided by what earlier tries covered."},
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:valid",
@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
             "Example:",
             "  ordeal explore register --system ordeal.yaml --budget 10m",
             "",
-            "Ctrl-C or SIGTERM ends the search, and --resume goes on with it."
+            "Ctrl-C or SIGTERM stops the search, and --resume continues it."
         })
 public final class ExploreCommand extends OrdealCommand {
     /// The options that say how far a search gets and where. A night chooses these itself.
@@ -67,7 +67,7 @@ public final class ExploreCommand extends OrdealCommand {
     @Parameters(
             paramLabel = "WORKLOAD",
             completionCandidates = Choices.Workloads.class,
-            description = "As for run, such as register.")
+            description = "The workload, such as register or operations. ordeal run --help lists them.")
     private String workload;
 
     @Option(
@@ -81,13 +81,13 @@ public final class ExploreCommand extends OrdealCommand {
             names = "--shrink",
             paramLabel = "DURATION",
             description =
-                    "About how long to shrink and explain a violation, also after the budget. 0s: only repeat it. Default: a quarter of the budget, from 30s to 2m.")
+                    "Roughly how long to spend shrinking and explaining a violation, even if the budget has run out. With 0s, it is only reproduced. Default: a quarter of the budget, at least 30s and at most 2m.")
     private @Nullable Duration shrink;
 
     @Option(
             names = "--tries",
             paramLabel = "N",
-            description = "End after this number of tries, if the budget lasts.")
+            description = "Stop after this many tries, unless the budget runs out first.")
     private long mostTries = Long.MAX_VALUE;
 
     @Option(
@@ -99,13 +99,13 @@ public final class ExploreCommand extends OrdealCommand {
 
     @Option(
             names = "--keep-going",
-            description = "Go on after a violation, and report one for each cause.")
+            description = "Continue after a violation, and report each distinct bug once.")
     private boolean keepGoing;
 
     @Option(
             names = "--resume",
             description =
-                    "Go on with the search that had the same options and --seed. It is refused if the tested programs have changed.")
+                    "Continue an earlier search with the same options and --seed. The programs under test must be unchanged.")
     private boolean resumes;
 
     @Option(
@@ -113,7 +113,7 @@ public final class ExploreCommand extends OrdealCommand {
             paramLabel = "ID",
             split = ",",
             description =
-                    "The ids of known bugs, as a search or a nightly run prints them. They are listed, but neither end the search nor make it violated.")
+                    "The ids of known bugs, as printed by explore or nightly. They are listed, but do not stop or fail the search.")
     private List<String> knownIds = List.of();
 
     @Mixin private SpaceOptions narrowing;

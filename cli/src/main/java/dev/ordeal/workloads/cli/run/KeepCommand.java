@@ -20,13 +20,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "keep",
         description = {
-            "Saves a violated run as a regression test: one small file for your repository.",
-            "The file has the plan and the expected violation. It needs neither the record nor this machine. ordeal retest runs it."
+            "Saves a violation as a regression test: one small file for your repository.",
+            "The file contains the plan and the expected violation, and does not depend on the results directory or on this machine. Run it with ordeal retest."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the file was written",
-            "254:bad arguments, or the run is not violated",
+            "254:bad arguments, or the run has no violation",
             "255:the tool itself failed"
         },
         footer = {"", "Example:", "  ordeal keep results/latest regressions/stale-read.json"})
@@ -38,7 +38,7 @@ public final class KeepCommand extends OrdealCommand {
             index = "0",
             paramLabel = "RUN",
             converter = RunPath.class,
-            description = "A violated run: its directory, such as results/latest, or its name.")
+            description = "A run with a violation: its directory, such as results/latest, or its name.")
     private Path run;
 
     @Parameters(

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "merge",
         description =
-                "Puts the results of shards together: it prints what one process would have printed for all the work. It simulates violated seeds again, to record them.",
+                {"Combines the results of parallel jobs that ran with --shard.", "It prints what a single process would have printed. Seeds with a violation are simulated again, to record them."},
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all results are valid",
@@ -37,7 +37,7 @@ public final class MergeCommand extends OrdealCommand {
             paramLabel = "PATH",
             arity = "0..*",
             description =
-                    "Results of shards, or directories that contain them at any depth. Default: the directory shards in --results.")
+                    "Shard result files, or directories that contain them at any depth. Default: the directory shards in --results.")
     private List<Path> paths = List.of();
 
     @Mixin private ResultsOption results;

@@ -50,19 +50,19 @@ final class RecordOptions {
     @Option(
             names = "--verbose",
             description =
-                    "Print the whole report of a violation: its story, messages, checks and faults.")
+                    "Print the full report of a violation: events, messages, checks and faults.")
     private boolean verbose;
 
     @Option(
             names = "--keep",
             description =
-                    "Keep the nodes' data even if the verdict is valid. Default: delete it then.")
+                    "Keep the nodes' data after a valid run. By default it is deleted.")
     private boolean keep;
 
     @Option(
             names = "--private",
             description =
-                    "Let only this user read the directory for the records, those of earlier runs too.")
+                    "Make the results directory, including earlier runs, readable only by you.")
     private boolean isPrivate;
 
     @Mixin RuleOptions rules;

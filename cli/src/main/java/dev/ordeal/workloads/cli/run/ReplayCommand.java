@@ -45,8 +45,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "replay",
         description = {
-            "Repeats the plan of an earlier run, and judges the new run.",
-            "A run in simulation or in virtual time repeats byte for byte: a note says that it is the same, or from where on it differs and what has changed. On processes and in Docker, only the operations, the faults and their times repeat; a message names each part of the plan that such a cluster cannot repeat."
+            "Repeats an earlier run from its plan, and checks it again.",
+            "A simulated run (--cluster virtual, one-jvm or sim) repeats byte for byte. A note confirms this, or says where the replay diverges and what has changed. On real processes and in Docker, only the operations, the faults and their times repeat, and Ordeal lists the parts of the plan that it cannot repeat."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -91,31 +91,27 @@ public final class ReplayCommand extends OrdealCommand {
             names = "--exec",
             paramLabel = "NODE",
             description =
-                    "Go to the time of --at, run COMMAND on this node, and end with its exit code. For --cluster virtual. A COMMAND with {pid} runs on this machine, with the stopped process of the node.")
+                    "Replay up to --at, run COMMAND on this node, and exit with its exit code. Needs --cluster virtual. A COMMAND that contains {pid} runs on the host instead, and gets the id of the node's suspended process.")
     private @Nullable String exec;
 
     @Option(
             names = "--cluster",
             paramLabel = "KIND",
-            description = "The kind of cluster, as for ordeal run. Default: that of the plan.")
+            description = "The kind of cluster, as for ordeal run. Default: the plan's.")
     private @Nullable String cluster;
 
     @Option(
             names = "--debug",
             paramLabel = "PORT",
             description =
-                    "Wait for a debugger at this port of this machine before the first node starts."
-                            + " For Java programs in virtual time (--cluster one-jvm): time stands still"
-                            + " while you look, and the run is the same.")
+                    "Wait for a Java debugger on this local port before the first node starts. Needs --cluster one-jvm. Virtual time stops at breakpoints, so debugging does not change the run.")
     private @Nullable Integer debug;
 
     @Option(
             names = "--at",
             paramLabel = "TIME|#N",
             description =
-                    "For --exec and --debug: a time of the run, such as 1.719s, or when the"
-                            + " operation with this number begins, such as '#149'. The report has"
-                            + " both.")
+                    "Where --exec or --debug stops: a time such as 1.719s, or the start of an operation such as '#149'. The report shows both.")
     private @Nullable String at;
 
     @Mixin private DiskOption disk;

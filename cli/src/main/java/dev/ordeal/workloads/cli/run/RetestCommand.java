@@ -26,14 +26,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "retest",
         description = {
-            "Tests whether the bug of an earlier finding is still there.",
-            "It replays the plan. A changed program runs differently, so if the violation does not show, it tries variants of the plan: other nodes in the same roles, other times, and more load."
+            "Tests whether a bug that was found earlier is still there.",
+            "It replays the plan. A changed program runs differently, so if the violation does not recur, it tries variants of the plan: other nodes in the same roles, different timing, and more load."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:not found again",
             "1:still there, or another violation was found",
-            "2:could not tell",
+            "2:inconclusive",
             "254:bad arguments, or a file that cannot be read",
             "255:the tool itself failed"
         },
@@ -49,7 +49,7 @@ public final class RetestCommand extends OrdealCommand {
             paramLabel = "FINDING",
             converter = RunPath.class,
             description =
-                    "A file of ordeal keep, a plan.json, a directory of such files, or a run.")
+                    "A file written by ordeal keep, a plan.json, a directory of such files, or a run.")
     private List<Path> paths;
 
     @Option(

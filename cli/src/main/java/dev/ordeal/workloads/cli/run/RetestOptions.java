@@ -24,7 +24,7 @@ public final class RetestOptions {
             names = "--tries",
             paramLabel = "N",
             description =
-                    "The maximum number of tries of each retest. Default: "
+                    "The maximum number of tries for each finding. Default: "
                             + Retest.DEFAULT_TRIES
                             + ", and "
                             + Retest.DEFAULT_REAL_TRIES
@@ -42,7 +42,7 @@ public final class RetestOptions {
             names = "--seed",
             paramLabel = "N",
             description =
-                    "Another seed gives other variants of the plan. Default: ${DEFAULT-VALUE}.")
+                    "The seed that chooses the variants of the plan. Default: ${DEFAULT-VALUE}.")
     private long seed = Retest.DEFAULT_SEED;
 
     @Mixin private RuleOptions rules;

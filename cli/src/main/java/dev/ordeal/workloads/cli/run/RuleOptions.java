@@ -18,14 +18,14 @@ final class RuleOptions {
             names = "--start-timeout",
             paramLabel = "DURATION",
             description =
-                    "How long the nodes may take to start and to answer. Default: 60s, and up to ten times as long while they write to their directories.")
+                    "How long the nodes may take to start and respond. Default: 60s, extended up to tenfold while they keep writing to their directories.")
     private @Nullable Duration startTimeout;
 
     @Option(
             names = "--allow",
             paramLabel = "TEXT",
             description =
-                    "A node may end by itself, or write a failure to its log, if this text is in the line that says why, or in its exit code: \"exit code 3\". Repeatable. Between two slashes it is a regular expression.")
+                    "Do not report a node's exit or logged failure if its log line or exit status contains TEXT, such as \"exit code 3\". Write /TEXT/ for a regular expression. Repeatable.")
     private List<String> allowed = List.of();
 
     @Mixin private IgnoreOption ignore;

@@ -55,7 +55,7 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "run",
         description =
-                "Runs a workload on a cluster of the tested system while it injects faults, and judges what the clients saw.",
+                "Runs a workload against a system, injects faults, and checks what the clients saw.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:valid",
@@ -70,8 +70,8 @@ import picocli.CommandLine.TypeConversionException;
             "  ordeal run register --faults partition,kill,pause --time 25s --nodes 3 --rate 50 --clients 60",
             "  ordeal run register --system store/ordeal.yaml --cluster virtual --faults partition --seeds 1..20",
             "",
-            "Ctrl-C or SIGTERM ends the run within about 10 s. What was recorded until then is judged.",
-            "To judge a record again: ordeal check results/latest"
+            "Ctrl-C or SIGTERM stops the run within about 10 s, and checks what was recorded so far.",
+            "To check a run again: ordeal check results/latest"
         })
 public final class RunCommand extends OrdealCommand {
     private static final String DRAWN = "drawn";
@@ -95,13 +95,13 @@ public final class RunCommand extends OrdealCommand {
                 "set: add to sets, and read them; at the end every set is read from every node",
                 "queue: enqueue and dequeue; at the end the queues are emptied",
                 "lock: acquire and release locks; some clients hold one longer than its lease",
-                "ids: generate ids; no id may be given twice",
+                "ids: generate ids; each must be unique",
                 "counter: increment and read counters",
                 "bank: transfer money between accounts, and read all balances",
                 "watch: write to keys, and watch them; watchers must see the writes in order",
-                "list-append, rw-register: transactions, judged by the isolation level that the system claims",
-                "operations, tests: those that your ordeal.yaml describes",
-                "A system may support only some of them; the error message then lists these."
+                "list-append, rw-register: transactions, checked against the isolation level that the system claims",
+                "operations, tests: the requests or test commands in your ordeal.yaml",
+                "If the system does not support a workload, the error lists the ones it does."
             })
     private String workload;
 
@@ -110,7 +110,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "NAME",
             completionCandidates = Choices.SystemNames.class,
             description =
-                    "The tested system: ordeal-raft (our own Raft service), another name that ordeal systems lists, or the ordeal.yaml of your own system (ordeal init writes a template). Default: ${DEFAULT-VALUE}.")
+                    "The system to test: your ordeal.yaml (see ordeal init), or a name from ordeal systems. Default: ${DEFAULT-VALUE}, the built-in Raft service.")
     private String system = RunSpec.DEFAULT_SYSTEM;
 
     @Option(
@@ -135,23 +135,23 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "LIST",
             completionCandidates = Choices.FaultKinds.class,
             description = {
-                "The faults, separated by commas. A kind means all its variants that the cluster can inject, kill:leader only this one, pause:api those at one service. Default: none.",
+                "The faults to inject, separated by commas. A kind such as kill selects all variants that the cluster supports, kill:leader selects one variant, and pause:api targets one service. Default: none.",
                 "partition: one, leader, halves, majority-ring, one-way",
-                "kill: one, leader, minority, all (a crash of the process)",
-                "stop: one, leader, all, rolling (SIGTERM, and a start)",
+                "kill: one, leader, minority, all (a process crash)",
+                "stop: one, leader, all, rolling (SIGTERM, then a restart)",
                 "pause: one, leader",
                 "gc-pause: one, leader",
-                "outside: lost, late, 429, 503 (of stubs in ordeal.yaml)",
+                "outside: lost, late, 429, 503 (for the stubs in ordeal.yaml)",
                 "rolling-laggard: leader, caught-up",
                 "membership: remove-one, remove-leader, transfer, several",
                 "replacement (only with --cluster sim)",
                 "election-storm",
-                "network: slow, slow-link (both not in Docker), flapping, duplicate (requests of clients), lossy, reorder, throttled (the last three need --cluster netns), reset (needs --cluster virtual or one-jvm)",
+                "network: slow, slow-link (neither in Docker), flapping, duplicate (client requests), lossy, reorder, throttled (the last three need --cluster netns), reset (needs --cluster virtual or one-jvm)",
                 "disk: flip, full, fail, slow (on real nodes, all but the first need root)",
-                "power: one, leader, minority, all (a power failure, which loses writes without fsync; on real nodes, it needs root)",
+                "power: one, leader, minority, all (a power failure, which loses unsynced writes; on real nodes, it needs root)",
                 "clock: fast, slow, jump, freeze, or only for the leader: leader-fast, … (processes need libfaketime)",
                 "tcp: split, small-buffers, break, forget; and power:silent (they need --cluster virtual or one-jvm)",
-                "The cluster sim has all of these but throttled, reset, disk:fail, tcp and power:silent."
+                "--cluster sim supports all of these except throttled, reset, disk:fail, tcp and power:silent."
             })
     private String faults = "none";
 
@@ -167,7 +167,7 @@ public final class RunCommand extends OrdealCommand {
             names = "--pace",
             paramLabel = "DURATION[,GAP]",
             description =
-                    "About how long each fault lasts, and how long the gap before the next one is; with one duration, both. Default: mostly under two seconds, and half a second; in real time the gap is about a second, plus the time for restarts.")
+                    "Roughly how long each fault lasts, and the gap before the next one. A single duration sets both. Default: faults of mostly under 2s, and gaps of about 500ms (in real time, about 1s plus the time for restarts).")
     private String pace = "";
 
     @Option(
@@ -182,12 +182,12 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "N[..M]",
             converter = Seeds.Reader.class,
             description =
-                    "Several runs, one for each seed: one after the other, or in virtual time on all cores. At the end there is a table of all, and the exit code is the worst one. Each kind of fault must take effect at least once in all runs together. With --json, there is a line for each run, and one for those that did not begin.")
+                    "Run once for each seed: sequentially, or on all cores in virtual time. Prints a table of the runs, and exits with the worst exit code. Each kind of fault must take effect in at least one run. --json prints one line per run, and one for the runs that never started.")
     private @Nullable Seeds seeds;
 
     @Option(
             names = "--keep-going",
-            description = "With --seeds: run all seeds. Without it, stop at the first violation.")
+            description = "With --seeds: continue after a violation.")
     private boolean keepGoing;
 
     @Mixin private ShardOption shard;
@@ -196,14 +196,14 @@ public final class RunCommand extends OrdealCommand {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "The number of nodes, 1 to 9. Default: that of the system, usually 5.")
+            description = "The number of nodes, 1 to 9. Default: set by the system, usually 5.")
     private @Nullable Integer nodes;
 
     @Option(
             names = "--clients",
             paramLabel = "N",
             description =
-                    "The number of clients, spread over the nodes. Each has at most one open operation. Default: ${DEFAULT-VALUE}.")
+                    "The number of clients, spread over the nodes. Each has at most one operation in flight. Default: ${DEFAULT-VALUE}.")
     private int clients = RunDefaults.CLIENTS;
 
     @Option(
@@ -211,7 +211,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "N",
             defaultValue = "" + RunDefaults.RATE,
             description =
-                    "Operations started per second, by all clients together. Slow answers do not lower the rate while a client is free. Default: ${DEFAULT-VALUE}.")
+                    "Operations started per second, across all clients. Slow responses do not lower the rate as long as a client is idle. Default: ${DEFAULT-VALUE}.")
     private double rate;
 
     @Option(
@@ -224,7 +224,7 @@ public final class RunCommand extends OrdealCommand {
             names = "--timeout",
             paramLabel = "DURATION",
             defaultValue = RunDefaults.TIMEOUT_SECONDS + "s",
-            description = "How long a client waits for an answer. Default: ${DEFAULT-VALUE}.")
+            description = "How long a client waits for a response. Default: ${DEFAULT-VALUE}.")
     private Duration timeout;
 
     @Option(
@@ -236,11 +236,11 @@ public final class RunCommand extends OrdealCommand {
                 "process: as local processes.",
                 "netns: as local processes, each in its own network namespace (Linux).",
                 "docker: in containers.",
-                "attach: they run already; the default for an ordeal.yaml with attach.",
+                "attach: they are already running. This is the default for an ordeal.yaml with attach.",
                 "sim: a deterministic simulation of a system that is written for it, as ordeal-raft is. A seed repeats the run byte for byte.",
                 "virtual: a deterministic simulation of unmodified programs, in virtual time (Linux).",
-                "one-jvm: the same for Java programs, all in one JVM. It is faster, but only imitates processes.",
-                "With auto, Ordeal chooses that of the first three which can inject the most of these faults here."
+                "one-jvm: the same for Java programs, all in one JVM. It is faster, but only emulates processes.",
+                "auto: whichever of the first three can inject most of the requested faults on this machine."
             })
     private String cluster = RunDefaults.CLUSTER.toString();
 
@@ -249,7 +249,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "ID",
             completionCandidates = Choices.PlantedBugs.class,
             description =
-                    "Plant this bug in every node, if the system brings bugs, as ordeal-raft does. A wrong ID lists all of them.")
+                    "Plant this bug in every node, for systems with planted bugs such as ordeal-raft. An unknown ID lists them.")
     private @Nullable String bug;
 
     @Mixin private DiskOption disk;
@@ -259,7 +259,7 @@ public final class RunCommand extends OrdealCommand {
             names = "--load",
             paramLabel = "KIND",
             description = {
-                "drawn: half of all seeds also have long values, values and keys in other scripts, or clients that repeat their requests. Only for our own service. Default.",
+                "drawn (default): half of the seeds add long values, non-ASCII keys and values, or client retries. Only for ordeal-raft.",
                 "plain: short values in ASCII, and each request is sent once."
             })
     private String load = DRAWN;
@@ -267,7 +267,7 @@ public final class RunCommand extends OrdealCommand {
     @Option(
             names = "--stop-on-violation",
             description =
-                    "End the load at a violation. The history so far is judged whenever it is half as long again. The run is still healed, read back and judged.")
+                    "Stop the load at the first violation. The history is checked each time it has grown by 50 %%. Healing, final reads and the final check still follow.")
     private boolean stopOnViolation;
 
     @Mixin private RecordOptions record;

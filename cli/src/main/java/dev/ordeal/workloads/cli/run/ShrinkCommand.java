@@ -42,16 +42,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "shrink",
         description = {
-            "Reduces a violated run to a small one with the same kind of violation: in simulation, it leaves out faults, operations, nodes and disturbances, down to single messages.",
-            "A run of --cluster virtual or one-jvm stays there. Each try takes some seconds, so give it minutes.",
-            "A run on real nodes repeats only by chance: it is tried again and again with less time and fewer strikes, keys and clients. The last line says how often the small run showed the violation.",
+            "Reduces a run with a violation to a small run with the same kind of violation.", "With --cluster sim, it removes faults, operations, nodes and even disturbances of single messages.",
+            "A run on --cluster virtual or one-jvm is shrunk on the same cluster. Each try takes seconds, so allow a few minutes.",
+            "A run on real nodes is not deterministic, so it is retried many times with less time and fewer faults, keys and clients. The last line says how often the small run reproduced the violation.",
             "It prints step by step what happens in the smallest run, and records that run with its plan."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:the violation did not show again: there is nothing to shrink",
-            "1:the run is violated, and the smallest such run was recorded",
-            "2:the time ended before the violation had shown again",
+            "0:the violation was not reproduced, so there is nothing to shrink",
+            "1:the violation was reproduced, and the smallest run was recorded",
+            "2:time ran out before the violation was reproduced",
             "254:bad arguments, or a plan that cannot be read",
             "255:the tool itself failed"
         },
@@ -80,7 +80,7 @@ public final class ShrinkCommand extends OrdealCommand {
             names = "--seed",
             paramLabel = "N",
             description =
-                    "Instead of PLAN|RUN: shrink the simulated run that this seed draws in a swarm.")
+                    "Instead of PLAN|RUN: shrink the run that ordeal sim generates for this seed.")
     private @Nullable Long seed;
 
     @Option(
@@ -94,7 +94,7 @@ public final class ShrinkCommand extends OrdealCommand {
             names = "--time",
             paramLabel = "DURATION",
             description =
-                    "With --seed: the duration of load and faults. Default: drawn from the seed.")
+                    "With --seed: the duration of load and faults. Default: chosen by the seed.")
     private @Nullable Duration time;
 
     @Option(
@@ -102,7 +102,7 @@ public final class ShrinkCommand extends OrdealCommand {
             paramLabel = "ID",
             completionCandidates = Choices.PlantedBugs.class,
             description =
-                    "With --seed: the planted bug in every node. A wrong ID lists all of them.")
+                    "With --seed: the bug to plant in every node. An unknown ID lists them.")
     private @Nullable String bug;
 
     @Option(
@@ -114,7 +114,7 @@ public final class ShrinkCommand extends OrdealCommand {
     @Option(
             names = "--within",
             paramLabel = "DURATION",
-            description = "The time limit. Default: 2m in simulation, otherwise 10m.")
+            description = "The time limit. Default: 2m for --cluster sim, otherwise 10m.")
     private @Nullable Duration within;
 
     @Mixin private RuleOptions rules;

@@ -31,7 +31,7 @@ final class SpaceOptions {
             paramLabel = "NAME",
             completionCandidates = Choices.SystemNames.class,
             description =
-                    "The tested system: a name that ordeal systems lists, or an ordeal.yaml. Default: ${DEFAULT-VALUE}.")
+                    "The system to test: your ordeal.yaml, or a name from ordeal systems. Default: ${DEFAULT-VALUE}.")
     private String system = RunSpec.DEFAULT_SYSTEM;
 
     @Option(names = "--version", paramLabel = "VERSION", description = "The version of the system.")
@@ -44,7 +44,7 @@ final class SpaceOptions {
             names = "--around",
             paramLabel = "PLAN",
             description =
-                    "Test a fix: try variants of this plan.json, with other randomness and other tails.")
+                    "Test a fix: search variants of this plan.json, with different random choices and mutated faults.")
     private @Nullable Path around;
 
     @Option(
@@ -52,43 +52,43 @@ final class SpaceOptions {
             paramLabel = "LIST",
             completionCandidates = Choices.FaultKinds.class,
             description =
-                    "Only these faults: those of run, and swizzle, starve, hold, fail and chore. Default: all that the system claims to bear.")
+                    "Inject only these faults: any that ordeal run accepts, plus swizzle, starve, hold, fail and chore. Default: all faults that the system tolerates.")
     private @Nullable String faults;
 
     @Option(
             names = "--time",
             paramLabel = "DURATION",
-            description = "The length of each try's load. Default: drawn, like the next seven.")
+            description = "The duration of the load. Default: chosen for each try.")
     private @Nullable Duration time;
 
     @Option(
             names = "--pace",
             paramLabel = "DURATION[,GAP]",
-            description = "How long faults last, and the gaps between those at random times.")
+            description = "How long faults last, and the gap between randomly timed faults. Default: chosen for each try.")
     private String pace = "";
 
-    @Option(names = "--nodes", paramLabel = "N", description = "The number of nodes.")
+    @Option(names = "--nodes", paramLabel = "N", description = "The number of nodes. Default: chosen for each try.")
     private @Nullable Integer nodes;
 
-    @Option(names = "--clients", paramLabel = "N", description = "The number of clients.")
+    @Option(names = "--clients", paramLabel = "N", description = "The number of clients. Default: chosen for each try.")
     private @Nullable Integer clients;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Operations started per second.")
+    @Option(names = "--rate", paramLabel = "N", description = "Operations started per second. Default: chosen for each try.")
     private @Nullable Double rate;
 
-    @Option(names = "--keys", paramLabel = "N", description = "The number of keys.")
+    @Option(names = "--keys", paramLabel = "N", description = "The number of keys. Default: chosen for each try.")
     private @Nullable Integer keys;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long a client waits for an answer.")
+            description = "How long a client waits for a response. Default: chosen for each try.")
     private @Nullable Duration timeout;
 
     @Option(
             names = "--disk",
             paramLabel = "KIND",
-            description = "The kind of disk: strict or lenient.")
+            description = "The kind of disk: strict or lenient. Default: chosen for each try.")
     private @Nullable String disk;
 
     @Option(

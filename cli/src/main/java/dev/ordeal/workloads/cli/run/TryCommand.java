@@ -36,10 +36,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "try",
         description =
-                "Starts the system of an ordeal.yaml, sends each operation once without faults, and shows requests, responses and kept values. Use it to debug a description.",
+                {"Sends each operation of an ordeal.yaml once, to help you debug the file.", "It starts the system, injects no faults, and shows the requests, responses and kept values."},
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:every operation was done or refused",
+            "0:every operation succeeded or was refused",
             "2:one failed, or has an unknown outcome",
             "254:bad arguments",
             "255:the system did not start, or the tool itself failed"
@@ -54,13 +54,13 @@ public final class TryCommand extends OrdealCommand {
             arity = "0..1",
             completionCandidates = Choices.Workloads.class,
             description =
-                    "Whose operations to send. Default: operations, or else the first that the description has.")
+                    "The workload whose operations to send. Default: operations, or else the description's first workload.")
     private @Nullable String workload;
 
     @Option(
             names = "--system",
             paramLabel = "FILE",
-            description = "The description. Default: ${DEFAULT-VALUE}.")
+            description = "The ordeal.yaml to try. Default: ${DEFAULT-VALUE}.")
     private String system = "ordeal.yaml";
 
     @Option(
@@ -82,7 +82,7 @@ public final class TryCommand extends OrdealCommand {
             paramLabel = "DURATION",
             defaultValue = "60s",
             description =
-                    "How long the nodes may take to start and to answer. Default: ${DEFAULT-VALUE}.")
+                    "How long the nodes may take to start and respond. Default: ${DEFAULT-VALUE}.")
     private Duration startTimeout;
 
     @Option(names = "--raw", description = "Show whole bodies, and do not mask tokens and cookies.")

@@ -9,7 +9,7 @@ public final class IgnoreOption {
             paramLabel = "CHECK[,CHECK]",
             split = ",",
             description =
-                    "Judge without these checks. --ignore invariants,commit,election shows what clients alone see.")
+                    "Skip these checks, separated by commas.")
     private List<String> checks = List.of();
 
     public List<String> checks(List<String> possible) {

@@ -19,7 +19,7 @@ public final class MasterOption {
             names = "--master",
             paramLabel = "URL",
             description =
-                    "Do the work on an Apache Spark cluster, for example spark://host:7077. The first use downloads Spark (130 MB), unless SPARK_HOME names one. Default: the threads of this process.")
+                    "Run on an Apache Spark cluster, for example spark://host:7077. The first use downloads Spark (130 MB), unless SPARK_HOME names one. Default: the threads of this process.")
     private @Nullable String master;
 
     /// Whether other machines do the work. A process that they started themselves has them without this option.

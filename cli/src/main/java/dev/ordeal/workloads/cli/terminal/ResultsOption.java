@@ -8,7 +8,7 @@ public final class ResultsOption {
             names = "--results",
             paramLabel = "DIR",
             defaultValue = "results",
-            description = "The directory for the records of runs. Default: ${DEFAULT-VALUE}.")
+            description = "The directory where runs are recorded. Default: ${DEFAULT-VALUE}.")
     private Path folder;
 
     public Path folder() {

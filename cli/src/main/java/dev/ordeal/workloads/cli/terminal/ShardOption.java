@@ -19,7 +19,7 @@ public final class ShardOption {
             paramLabel = "N/M",
             converter = Reader.class,
             description =
-                    "Do only part N of M, and write its results to results/shards; ordeal merge puts the parts together. With auto/M or auto, the environment of a parallel job names the part. docs/reference/several-machines.md has examples.")
+                    "Run only part N of M, and write its results to results/shards for ordeal merge. With auto/M or auto, the part is read from the environment of a parallel job. See docs/reference/several-machines.md.")
     private @Nullable Shard shard;
 
     static final class Reader implements ITypeConverter<Shard> {

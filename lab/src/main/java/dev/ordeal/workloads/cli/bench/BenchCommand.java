@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "bench",
         description =
-                "Runs benchmarks of our own Raft service, the judge, the simulation, and the start of this command.",
+                "Benchmarks the Raft service, the checker, the simulation, the search and startup time.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {

@@ -38,13 +38,13 @@ final class ExploreBench extends OrdealCommand {
     @Parameters(
             paramLabel = "PROGRAM/BUG",
             description =
-                    "Such as raft/no-sync, or app/none for the correct program. A wrong name lists all. Default: all, which takes hours.")
+                    "Such as raft/no-sync, or app/none for the correct program. An unknown name lists them. Default: all, which takes hours.")
     private List<String> chosen = List.of();
 
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description = "The searches for each bug. Default: ${DEFAULT-VALUE}.")
+            description = "The number of searches for each bug. Default: ${DEFAULT-VALUE}.")
     private int seeds = 3;
 
     @Option(

@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "check",
         description = {
-            "Measures how long the judge takes. Each generated history is judged several times in its own JVM, whose heap is limited to the size in the table.",
-            "A single command takes the first time, a warm JVM the best time. A separate row measures the loading of a file."
+            "Measures how long the checker takes. Each generated history is checked several times in its own JVM, whose heap is limited to the size in the table.",
+            "The first time is what a single command takes, and the best time is that of a warm JVM. A separate row measures loading the file."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

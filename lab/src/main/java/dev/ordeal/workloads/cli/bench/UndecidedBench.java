@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "undecided",
         description =
-                "Counts how many hard histories the judge decides within a time limit. They have many unknown outcomes, few different values, or both.",
+                "Counts how many hard histories the checker decides within a time limit. They have many unknown outcomes, few different values, or both.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 final class UndecidedBench implements Callable<Integer> {
@@ -28,7 +28,7 @@ final class UndecidedBench implements Callable<Integer> {
     @Parameters(
             paramLabel = "PATH",
             arity = "0..*",
-            description = "Judge these files, or the .jsonl files of a directory, instead.")
+            description = "Check these files, or the .jsonl files of a directory, instead.")
     private List<Path> paths = List.of();
 
     @Option(

@@ -123,7 +123,7 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
             paramLabel = "DIR",
             defaultValue = "programs",
             description =
-                    "Has old versions that are not on the PATH, as in DIR/etcd-3.4.16/bin. Default: ${DEFAULT-VALUE}.")
+                    "A directory with old versions that are not on the PATH, as in DIR/etcd-3.4.16/bin. Default: ${DEFAULT-VALUE}.")
     private Path programs;
 
     @Override

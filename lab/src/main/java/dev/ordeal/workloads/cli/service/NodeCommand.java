@@ -9,7 +9,7 @@ import picocli.CommandLine.Unmatched;
 @Command(
         name = "node",
         description =
-                "Runs one node of our own service until it is stopped. ordeal node --help lists its flags.")
+                {"Runs one node of our own service until it is stopped.", "ordeal node --help lists its flags."})
 public final class NodeCommand implements Runnable {
     @Unmatched private List<String> arguments = new ArrayList<>();
 

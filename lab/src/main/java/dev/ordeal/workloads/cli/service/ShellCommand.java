@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "shell",
         description =
-                "Opens a shell that controls a cluster of our own service: start it, write and read, cut off and crash nodes. Type help to list its commands.",
+                {"Opens a shell that controls a cluster of our own service.", "You can start it, write and read, and isolate or crash nodes. Type help to list its commands."},
         mixinStandardHelpOptions = true,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",

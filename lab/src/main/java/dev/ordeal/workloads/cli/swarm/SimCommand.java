@@ -74,7 +74,7 @@ public final class SimCommand extends OrdealCommand implements ComparedWork, Mer
             names = "--time",
             paramLabel = "DURATION",
             description =
-                    "The duration of load and faults in each run. Default: drawn from the seed.")
+                    "The duration of load and faults in each run. Default: chosen by the seed.")
     private @Nullable Duration time;
 
     @Option(
@@ -99,14 +99,14 @@ public final class SimCommand extends OrdealCommand implements ComparedWork, Mer
             names = "--against",
             paramLabel = "REVISION",
             description =
-                    "Instead of judging the runs, compare them with those of another revision of this checkout, which is built first: elections, messages, memory and the like. This shows needless work that drowns between different seeds.")
+                    "Instead of checking the runs, compare them with those of another revision of this checkout, which is built first: elections, messages, memory and the like. This reveals small regressions that are otherwise lost in the variance between seeds.")
     private @Nullable String against;
 
     @Option(
             names = "--work",
             paramLabel = "FILE",
             description =
-                    "Instead of judging the runs, write their events to this file, as --against needs them: a JSON list with an element for each seed.")
+                    "Instead of checking the runs, write their events to this file, as --against needs them: a JSON list with an element for each seed.")
     private @Nullable Path work;
 
     @Override
