@@ -39,7 +39,8 @@ record EdnFormat(String name, boolean keyed) implements HistoryFormat {
                     if (value instanceof Map<?, ?> map
                             && !map.containsKey("type")
                             && map.get("history") instanceof List<?> wrapped) {
-                        String otherwise = "the list :history has something that is no operation";
+                        String otherwise =
+                                "the list :history has something that is not an operation";
                         for (Object one : wrapped) {
                             add(line, one, events, otherwise);
                         }

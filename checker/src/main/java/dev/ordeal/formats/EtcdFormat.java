@@ -84,7 +84,7 @@ record EtcdFormat(String name) implements HistoryFormat {
                 || !(object.get("Call") instanceof Long called)
                 || !(object.get("Return") instanceof Long returned)) {
             throw new HistoryFormatException(
-                    "is no operation of etcd's tests: it needs Input.Type, Call and Return");
+                    "is not an operation of etcd's tests: it needs Input.Type, Call and Return");
         }
         Map<String, Object> answer = new LinkedHashMap<>();
         if (object.get("Output") instanceof Map<?, ?> output) {

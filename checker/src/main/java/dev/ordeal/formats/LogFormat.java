@@ -67,7 +67,8 @@ record LogFormat(String name, boolean log) implements HistoryFormat {
                     events.add(number, operation(number, matcher));
                 } else if (!log && !line.isBlank()) {
                     throw new HistoryFormatException(
-                            number, "is no operation: expected process, type, function and value");
+                            number,
+                            "is not an operation: expected process, type, function and value");
                 }
             }
         }
@@ -103,7 +104,7 @@ record LogFormat(String name, boolean log) implements HistoryFormat {
             value = parser.value();
         } catch (HistoryFormatException | EOFException e) {
             if (!explained) {
-                throw new HistoryFormatException(line, "has no value behind the function: " + rest);
+                throw new HistoryFormatException(line, "has no value after the function: " + rest);
             }
             value = rest;
         }

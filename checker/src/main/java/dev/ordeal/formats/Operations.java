@@ -211,7 +211,7 @@ final class Operations {
                             "does not say what the operation is: it needs a field \"op\" or \"f\", or --fields NAME=op");
             default ->
                     throw new HistoryFormatException(
-                            "says that the operation is " + f + ", which is no name");
+                            "says that the operation is " + f + ", which is not a name");
         };
     }
 

@@ -70,7 +70,7 @@ record OperationsFormat(String name) implements HistoryFormat {
         if (!remarks.isEmpty()) {
             events.note(
                     remarks.size()
-                            + " objects between the operations are none, and were left out; the first is in line "
+                            + " objects in the file are not operations, and were left out; the first is in line "
                             + remarks.getFirst().line);
         }
         List<Found> found = withoutRepeated(all, envelope);

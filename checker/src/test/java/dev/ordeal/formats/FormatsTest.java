@@ -110,7 +110,7 @@ class FormatsTest {
                         "line 1: looks like no known format: name it with --format, one of etcd, jepsen-edn, jepsen-json,"
                                 + " jepsen-log, jepsen-txt, jsonl, operations, porcupine-kv, tipocket");
         assertThatThrownBy(() -> sniff("client,op,\"the key\"\n1,get,x"))
-                .hasMessageContaining("is a table, which is not read");
+                .hasMessageContaining("is a table, which needs known column names");
     }
 
     @Test

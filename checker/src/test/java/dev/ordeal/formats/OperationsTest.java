@@ -574,7 +574,7 @@ class OperationsTest {
         assertThat(described(history))
                 .startsWith("T0 txn null [[append, 1, 2]] OK [[append, 1, 2]] 0..0");
         assertThat(history.returnRank(0)).isGreaterThan(history.invokeRank(1));
-        assertThat(history.notes()).anyMatch(note -> note.contains("has no calls"));
+        assertThat(history.notes()).anyMatch(note -> note.contains("has only completions"));
     }
 
     @Test
@@ -649,7 +649,7 @@ class OperationsTest {
         assertThat(history.size()).isEqualTo(2);
         assertThat(history.notes())
                 .contains(
-                        "1 objects between the operations are none, and were left out; the first is in line 3");
+                        "1 objects in the file are not operations, and were left out; the first is in line 3");
         assertThatThrownBy(() -> read("{\"op\":\"put\",\"start\":1,\"end\":2}\n{\"op\":\"get\"}"))
                 .hasMessageContaining("line 2: has no time of its call");
     }

@@ -109,6 +109,6 @@ final class TableTest {
     @Test
     void aTableThatSaysNeitherWhatWasDoneNorWhenIsRefused() {
         assertThatThrownBy(() -> read("name,count,median\nput,5,7\n"))
-                .hasMessageContaining("is a table, which is not read without names");
+                .hasMessageContaining("is a table, which needs known column names");
     }
 }

@@ -58,8 +58,7 @@ public interface ChaosNode {
 
     /// Why messages from other nodes to it cannot be blocked; empty if they can.
     default Optional<String> whyNoCuts() {
-        return Optional.of(
-                "links can be cut between processes with ChaosLinks, and between containers by root");
+        return Optional.of("cutting links needs ChaosLinks for processes, or root for containers");
     }
 
     /// Blocks messages from the other node to this one.

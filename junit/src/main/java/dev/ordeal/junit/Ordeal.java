@@ -153,7 +153,7 @@ public final class Ordeal {
 
     /// The same for a system that an `ordeal.yaml` describes.
     public SystemOrdeal system(Path yaml) {
-        var wrong = new IllegalArgumentException(yaml + " is no description of a system");
+        var wrong = new IllegalArgumentException(yaml + " is not a description of a system");
         return system(Systems.named(yaml.toString()).orElseThrow(() -> wrong), yaml);
     }
 

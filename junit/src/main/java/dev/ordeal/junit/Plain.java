@@ -142,7 +142,7 @@ final class Plain {
         String address = "@" + Integer.toHexString(System.identityHashCode(value));
         if (text.contains(address) || ADDRESS.matcher(text).find() || !hasText(value)) {
             throw new IllegalArgumentException(
-                    "%s has no text that says what it holds, only %s, so that equal values would differ: record its content, or give the class a toString"
+                    "%s has no string form that shows its content, only %s, so that equal values would differ: record its content, or give the class a toString"
                             .formatted(value.getClass().getName(), text));
         }
         return text;

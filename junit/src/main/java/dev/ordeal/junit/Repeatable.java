@@ -128,7 +128,7 @@ final class Repeatable implements InvocationInterceptor {
         Optional<Steps.Difference> difference = Steps.difference(one, other);
         throw new TestAbortedException(
                 String.format(
-                        "seed %s: UNDECIDED: it failed, but ran differently in another JVM, so that something decides that no seed does%n%s",
+                        "seed %s: UNDECIDED: it failed, but ran differently in another JVM, so it depends on something that the seed does not control%n%s",
                         seed,
                         difference
                                 .map(Object::toString)

@@ -67,7 +67,7 @@ final class VirtualJvm {
             String line = jvm.inputReader(UTF_8).readLine();
             if (line == null) {
                 throw new IllegalStateException(
-                        "the JVM that runs repeatable tests ended, with code %s; its last words are above"
+                        "the JVM that runs repeatable tests ended, with code %s; its last output is above"
                                 .formatted(jvm.waitFor()));
             }
             return VirtualTest.JSON.readValue(line, Reply.class);

@@ -65,13 +65,15 @@ public final class AnswerTable {
                 };
         if (!fits) {
             throw new IllegalArgumentException(
-                    "--answers %s=%s is not for this operation".formatted(f, rules.convention));
+                    "--answers %s=%s does not apply to this operation"
+                            .formatted(f, rules.convention));
         }
 
         rules.sides.forEach((path, role) -> {
             if (row != (role.equals("token") ? Row.LOCK : Row.CAS)) {
                 throw new IllegalArgumentException(
-                        "--answers %s.%s=%s is not for this operation".formatted(f, path, role));
+                        "--answers %s.%s=%s does not apply to this operation"
+                                .formatted(f, path, role));
             }
         });
 

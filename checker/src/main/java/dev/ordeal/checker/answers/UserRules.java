@@ -77,7 +77,7 @@ public final class UserRules {
                 throw new IllegalArgumentException(
                         "--answers "
                                 + rule
-                                + " is no rule such as put=ignored, cas=0:done or get.ok=found");
+                                + " is not a rule such as put=ignored, cas=0:done or get.ok=found");
             }
             byOperation
                     .computeIfAbsent(names.apply(parts.group(1).strip()), f -> new UserRules())

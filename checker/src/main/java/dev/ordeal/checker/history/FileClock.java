@@ -108,7 +108,7 @@ public record FileClock(String field, long unitNanos, long originNanos, List<Str
                         default -> TimeUnits.SECONDS;
                     };
             notes.add(
-                    "times have fractions and were taken as %s; --time-unit says otherwise"
+                    "times have fractions and were taken as %s; use --time-unit to override"
                             .formatted(unit.words()));
             return unit;
         }
@@ -128,11 +128,11 @@ public record FileClock(String field, long unitNanos, long originNanos, List<Str
                 };
         if (unit != TimeUnits.NANOSECONDS) {
             notes.add(
-                    "times were taken as %s since 1970; --time-unit says otherwise"
+                    "times were taken as %s since 1970; use --time-unit to override"
                             .formatted(unit.words()));
         } else if (tooShort && numbers.size() >= MIN_SAMPLES) {
             notes.add(
-                    "times were taken as nanoseconds, which makes half of all steps shorter than a microsecond: --time-unit ms says that they are milliseconds");
+                    "times were taken as nanoseconds, which makes half of all steps shorter than a microsecond: use --time-unit ms if they are milliseconds");
         }
         return unit;
     }
@@ -201,7 +201,7 @@ public record FileClock(String field, long unitNanos, long originNanos, List<Str
 
     private static HistoryFormatException outOfRange(Object time) {
         return new HistoryFormatException(
-                "the time " + time + " is too large for its unit: --time-unit says which it is");
+                "the time " + time + " is too large for its unit: set the unit with --time-unit");
     }
 
     private static long instant(String text) {

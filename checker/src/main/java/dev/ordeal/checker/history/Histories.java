@@ -147,13 +147,13 @@ public final class Histories {
         PACKED.forEach((first, with) -> {
             if (head.startsWith(first)) {
                 throw new HistoryFormatException(
-                        "is packed with %s, which is not read: unpack it, or pack it with gzip or zstd"
+                        "is packed with %s, which is not supported: unpack it, or pack it with gzip or zstd"
                                 .formatted(with));
             }
         });
         if (head.indexOf('\0') >= 0) {
             throw new HistoryFormatException(
-                    "is binary and no history: unpack it if it is compressed");
+                    "is binary, not a history: unpack it if it is compressed");
         }
         Beginning beginning = Beginning.of(head);
 
@@ -166,7 +166,7 @@ public final class Histories {
         throw new HistoryFormatException(
                 1,
                 TABLE.matcher(beginning.firstLine()).matches()
-                        ? "is a table, which is not read without names for its columns, such as client, op, key, value, start, end: name its own with --fields COLUMN=op,COLUMN=start"
+                        ? "is a table, which needs known column names, such as client, op, key, value, start, end: map yours with --fields COLUMN=op,COLUMN=start"
                         : "looks like no known format: name it with --format, one of "
                                 + String.join(", ", Formats.names()));
     }

@@ -60,7 +60,7 @@ public final class History {
     public History withClockSkew(long nanos) {
         if (!timed()) {
             throw new HistoryFormatException(
-                    "has no times, so that nobody can say what the clocks of its clients hide");
+                    "has no times, so clock skew cannot be taken into account");
         }
         int[] invocations = new int[size()];
         int[] returns = new int[size()];

@@ -366,7 +366,7 @@ final class HistoryLines {
             if (called != Values.NONE || !how.tuples()) {
                 String other = called == Values.NONE ? "no key" : "key " + values.get(called);
                 throw new HistoryFormatException(
-                        "returns from key %s, but its call was of %s: a return is of the key of its call"
+                        "returns from key %s, but its call was of %s: both must have the same key"
                                 .formatted(values.get(line.key), other));
             }
             columns.key[open] = line.key;

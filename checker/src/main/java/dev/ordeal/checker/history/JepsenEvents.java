@@ -203,7 +203,7 @@ public final class JepsenEvents {
         boolean numbered = numbers.equals(numbers.stream().distinct().sorted().toList());
         if (numbered && !waiting.isEmpty()) {
             note(
-                    "the lines are numbered in their order, which was kept: --sort is not for such files");
+                    "the lines are numbered in their order, which was kept: --sort does not apply to such files");
         } else {
             waiting.sort(Comparator.comparingLong(Waiting::atNanos));
         }
@@ -211,7 +211,7 @@ public final class JepsenEvents {
                 HistoryFormatException.within(one.line, () -> take(one.line, one.operation)));
         if (unnamed > 0) {
             note(
-                    "the file has no calls but only what came of them: nothing is known of their time, and every transaction was taken to overlap with all others");
+                    "the file has only completions and no invocations: their timing is unknown, and every transaction was taken to overlap with all others");
         }
         return lines.history(true);
     }

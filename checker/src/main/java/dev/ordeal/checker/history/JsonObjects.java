@@ -107,7 +107,7 @@ public final class JsonObjects {
                                         json,
                                         "the list \""
                                                 + name
-                                                + "\" has something that is no operation");
+                                                + "\" has something that is not an operation");
                         sink.take(line, map(json));
                     }
                     line = begin;

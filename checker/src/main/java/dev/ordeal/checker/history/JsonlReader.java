@@ -97,7 +97,7 @@ final class JsonlReader {
         if (type == null || line.process == Line.UNSEEN || line.f == Line.UNSEEN) {
             String missing = line.process == Line.UNSEEN ? "process" : "f";
             throw new HistoryFormatException(
-                    "has no \"%s\": every line needs process, type and f, or for a whole operation its times, as \"start\" and \"end\"; --fields says which of yours they are"
+                    "has no \"%s\": every line needs process, type and f, or for a whole operation its times, as \"start\" and \"end\"; map your own names with --fields"
                             .formatted(type == null ? "type" : missing));
         }
         if (line.nemesis && line.value != Values.NONE) {

@@ -61,7 +61,9 @@ public final class OperationNames {
                 f -> {
                     if (isForeign(f)) {
                         throw new IllegalArgumentException(
-                                "--answers names " + f + ", which is no operation of the model");
+                                "--answers names "
+                                        + f
+                                        + ", which is not an operation of the model");
                     }
                     return of(f);
                 });

@@ -69,7 +69,7 @@ public final class SparkDriver {
     private static Process start(String master, List<String> arguments) throws IOException {
         if (master.startsWith("k8s:") && ownHome().isEmpty()) {
             throw new IOException(
-                    "the downloaded Spark does not know Kubernetes: set SPARK_HOME to a whole distribution of Spark "
+                    "the downloaded Spark does not support Kubernetes: set SPARK_HOME to a full distribution of Spark "
                             + VERSION);
         }
         Path jars = jars();
@@ -127,7 +127,7 @@ public final class SparkDriver {
             "-proc:none", "-nowarn", "-d", "" + folder, "-cp", joined(libraries), "" + source
         };
         if (compiler.run(null, null, null, options) != 0) {
-            throw new IOException("Ordeal does not fit the Spark in " + jars);
+            throw new IOException("Ordeal is not compatible with the Spark in " + jars);
         }
         // Spark sends only jars to other machines.
         Path jar = folder.resolveSibling("connector.jar");

@@ -13,7 +13,8 @@ public final class AttachedCluster {
     public static LiveCluster create(ClusterSpec spec, Scheduler scheduler) {
         if (!(spec.system() instanceof Attached system)) {
             throw new IllegalArgumentException(
-                    spec.system().name() + " does not run already: leave --cluster attach out");
+                    spec.system().name()
+                            + " has no running nodes to attach to: leave --cluster attach out");
         }
         return new LiveCluster(spec, scheduler, new AttachedHost(spec, system));
     }

@@ -70,7 +70,7 @@ final class AttachedHost extends PublishedHost<String> {
     public void prepare(NodeId node) {
         if (!spec.ids().contains(node)) {
             throw new ClusterException(
-                    "no node can be added to " + system.name() + ", which runs already");
+                    "no node can be added to " + system.name() + ", which is already running");
         }
         makeDirectory(node);
         locate(node);
@@ -104,7 +104,7 @@ final class AttachedHost extends PublishedHost<String> {
         }
         if (whyNot(Control.KILL).isPresent()) {
             throw new ClusterException(
-                    "%s of %s does not run: start it first".formatted(node, system.name()));
+                    "%s of %s is not running: start it first".formatted(node, system.name()));
         }
         act(() -> system.start(node));
         locate(node);
@@ -191,7 +191,7 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public Optional<String> whyNoDisks() {
-        return Optional.of("the disks of nodes that run already are left alone");
+        return Optional.of("Ordeal does not touch the disks of attached nodes");
     }
 
     @Override
@@ -253,7 +253,7 @@ final class AttachedHost extends PublishedHost<String> {
     @Override
     public Optional<String> whyNot(Control control) {
         return switch (control) {
-            case CLOCK -> Optional.of("the clocks of nodes that run already are left alone");
+            case CLOCK -> Optional.of("Ordeal does not touch the clocks of attached nodes");
             case STOP -> system.whyNoStop();
             default -> system.whyNot(Ability.valueOf(control.name()));
         };

@@ -319,7 +319,7 @@ public final class LiveCluster implements Cluster {
     public CompletableFuture<Void> join(NodeId node) {
         if (nodes.size() == ClusterSpec.MOST) {
             throw new IllegalArgumentException(
-                    "a cluster has at most " + ClusterSpec.MOST + " nodes, and this one has them");
+                    "a cluster has at most " + ClusterSpec.MOST + " nodes, and this one is full");
         }
         if (!nodes.add(node)) {
             throw new IllegalArgumentException("there is a node " + node + " already");

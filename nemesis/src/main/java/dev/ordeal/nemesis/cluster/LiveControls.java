@@ -24,17 +24,16 @@ record LiveControls(TestedSystem system, NodeHost host) {
         }
         return switch (control) {
             case CUT, KILL, STOP, PAUSE -> host.whyNot(control);
-            case DELAY -> flap("nothing here delays what links carry", "process" + OR_SIMULATE);
-            case LOSE ->
-                    flap("the links of these nodes lose no single packets", "netns" + OR_SIMULATE);
-            case REORDER ->
-                    flap(
-                            "the links of these nodes keep the order of packets",
-                            "netns" + OR_SIMULATE);
-            case THROTTLE -> flap("nothing here limits how much links carry", "netns");
+            case DELAY -> flap("this cluster cannot delay traffic", "process" + OR_SIMULATE);
+            case LOSE -> flap("this cluster cannot drop individual packets", "netns" + OR_SIMULATE);
+            case REORDER -> flap("this cluster cannot reorder packets", "netns" + OR_SIMULATE);
+            case THROTTLE -> flap("this cluster cannot limit bandwidth", "netns");
             case RESET ->
-                    flap("nothing here breaks connections in the middle of a request", "virtual");
-            case REPEAT -> lacking(RepeatedRequests.class, "promise to do a repeated request once");
+                    flap(
+                            "this cluster cannot reset connections in the middle of a request",
+                            "virtual");
+            case REPEAT ->
+                    lacking(RepeatedRequests.class, "promise to deduplicate repeated requests");
             case POWER, FILL_DISK, SLOW_DISK ->
                     host.whyNoDisks().map(why -> why + ", so use kill" + OR_SIMULATE);
             case FAIL_SYNC ->
@@ -46,12 +45,12 @@ record LiveControls(TestedSystem system, NodeHost host) {
                             ? host.whyNot(control).map(why -> why + OR_SIMULATE)
                             : lacking(
                                     WallClocks.class,
-                                    "ask the C library what time it is, so use pause");
+                                    "read the time through the C library, so use pause");
             case REPLACE_DISK ->
                     Optional.of(
                             "real nodes keep their disks when they are removed, so use membership:remove-one"
                                     + OR_SIMULATE);
-            case MEMBERSHIP -> lacking(Membership.class, "have calls for it that Ordeal knows");
+            case MEMBERSHIP -> lacking(Membership.class, "have an API for it that Ordeal supports");
             case ELECTION_TIMEOUT ->
                     lacking(ElectionTimeouts.class, "let their election timeouts be set");
 
@@ -65,7 +64,7 @@ record LiveControls(TestedSystem system, NodeHost host) {
                             .filter(why -> CallsOutside.of(system).isEmpty());
             case TCP ->
                     Optional.of(
-                                    "the kernel runs the connections of real nodes, so use --cluster virtual")
+                                    "the host kernel manages the connections of real nodes, so use --cluster virtual")
                             .filter(why -> host.tcp().isEmpty());
             case CHORE ->
                     Optional.of(system.name() + " names no chores")

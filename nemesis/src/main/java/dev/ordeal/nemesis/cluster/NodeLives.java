@@ -221,7 +221,7 @@ final class NodeLives {
                 }
                 if (System.nanoTime() > deadline) {
                     throw new ClusterException(
-                            "%s does not take how to draw its election timeouts: %s"
+                            "%s rejected the change of its election timeouts: %s"
                                     .formatted(node, e.getMessage()),
                             e);
                 }

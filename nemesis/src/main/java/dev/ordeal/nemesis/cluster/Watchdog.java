@@ -28,7 +28,7 @@ public final class Watchdog implements AutoCloseable {
                             .start());
         } catch (IOException e) {
             throw new ClusterException(
-                    "the watchdog that cleans up behind a killed run does not start: "
+                    "the watchdog that cleans up after a killed run does not start: "
                             + e.getMessage(),
                     e);
         }

@@ -210,7 +210,7 @@ final class DockerHost extends PublishedHost<String> {
             } catch (DockerException e) {
                 if (!oneLine(e).contains("overlap") || attempt == SUBNET_ATTEMPTS) {
                     throw new ClusterException(
-                            "the Docker engine makes no network (%s): remove unused ones with docker network prune"
+                            "the Docker engine cannot create a network (%s): remove unused ones with docker network prune"
                                     .formatted(oneLine(e)),
                             e);
                 }

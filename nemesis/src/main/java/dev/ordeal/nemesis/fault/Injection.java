@@ -235,7 +235,8 @@ public sealed interface Injection {
 
     private static int percent(int strength) {
         if (strength < 1 || strength > 100) {
-            throw new IllegalArgumentException("a strength is 1 to 100 percent, not " + strength);
+            throw new IllegalArgumentException(
+                    "a strength must be 1 to 100 percent, not " + strength);
         }
         return strength;
     }

@@ -65,7 +65,7 @@ public final class ChangedFiles {
         String named = String.join(", ", changed.stream().limit(NAMED).toList());
         String more = changed.size() > NAMED ? " and " + (changed.size() - NAMED) + " more" : "";
         return Optional.of(
-                "programs wrote or deleted files outside of their directories: %s%s. Your files are as they were; the changed copies are in nodes/NODE/outside"
+                "programs wrote or deleted files outside of their directories: %s%s. Your files are unchanged; the changed copies are in nodes/NODE/outside"
                         .formatted(named, more));
     }
 }

@@ -61,7 +61,7 @@ record JavaCommand(
         String program = Path.of(command.getFirst()).getFileName().toString();
         if (!Set.of("java", "java.exe", "javaw.exe").contains(program)) {
             throw new ClusterException(
-                    "one JVM runs Java programs, and a node is started with \"%s\": use a command that begins with java, or --cluster virtual"
+                    "--cluster one-jvm runs only Java programs, but a node is started with \"%s\": use a command that begins with java, or --cluster virtual"
                             .formatted(String.join(" ", command)));
         }
         Deque<String> words = new ArrayDeque<>(expanded(command.subList(1, command.size()), here));

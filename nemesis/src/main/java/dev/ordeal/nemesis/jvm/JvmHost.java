@@ -32,7 +32,7 @@ final class JvmHost extends VirtualHost {
                                         spec.system().gracefulStop(node).signal()
                                                 != GracefulStop.SIGTERM)
                 ? Optional.of(
-                        "programs in one JVM get no other signal than SIGTERM, so use --cluster virtual")
+                        "programs in one JVM can only receive SIGTERM, so use --cluster virtual")
                 : Optional.empty();
     }
 

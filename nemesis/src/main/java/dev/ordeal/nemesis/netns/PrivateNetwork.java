@@ -135,7 +135,7 @@ final class PrivateNetwork implements AutoCloseable {
                 String said =
                         new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
                 throw new ClusterException(
-                        "no network can be made (%s): use --cluster process or docker"
+                        "cannot create a network (%s): use --cluster process or docker"
                                 .formatted(said.strip().replace("\n", "; ")));
             }
             if (Thread.currentThread().isInterrupted()) {
@@ -160,7 +160,7 @@ final class PrivateNetwork implements AutoCloseable {
     /// Why this machine cannot make such a network, and what to do; empty if it can.
     static Optional<String> whyNot() {
         if (!System.getProperty("os.name").equals("Linux")) {
-            return Optional.of("network namespaces are a matter of Linux");
+            return Optional.of("network namespaces need Linux");
         }
         String missing =
                 "for it in unshare nsenter hostname ip iptables-restore bash timeout; do command -v $it >/dev/null || echo $it; done";

@@ -65,7 +65,7 @@ public final class ChildProcesses implements AutoCloseable {
             file = Files.createTempFile(FOLDER, ProcessHandle.current().pid() + "-", ".pids");
         } catch (IOException e) {
             throw new ClusterException(
-                    "cannot write down which processes run in %s (%s): make it writable"
+                    "cannot record which processes run in %s (%s): make it writable"
                             .formatted(FOLDER, e),
                     e);
         }

@@ -101,7 +101,7 @@ public abstract class LocalHost extends PublishedHost<List<LocalProgram>> {
     public Optional<String> whyNot(Control control) {
         return control == Control.CLOCK && FakeTime.library().isEmpty()
                 ? Optional.of(
-                        "libfaketime gives a process another time, and it is not here (apt-get install libfaketime), so use --cluster docker")
+                        "clock faults on processes need libfaketime, which is not installed (apt-get install libfaketime), so use --cluster docker")
                 : Optional.empty();
     }
 

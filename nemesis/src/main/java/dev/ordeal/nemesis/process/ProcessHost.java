@@ -148,7 +148,7 @@ final class ProcessHost extends LocalHost {
     public Optional<String> whyNot(Control control) {
         return control == Control.CUT && spec.system().linkRouting() == LinkRouting.NONE
                 ? Optional.of(
-                        "the nodes of %s connect straight to each other, and no proxy of ours stands between processes: use --cluster netns or docker"
+                        "the nodes of %s connect directly to each other, so Ordeal cannot intercept their traffic: use --cluster netns or docker"
                                 .formatted(spec.system().name()))
                 : super.whyNot(control);
     }

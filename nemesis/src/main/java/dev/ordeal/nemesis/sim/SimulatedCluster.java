@@ -363,7 +363,7 @@ public final class SimulatedCluster implements Cluster {
                                     : "the members of " + system.name() + " never change";
                     case OUTSIDE -> "simulated nodes call no outside services";
                     case BREAKPOINT, CHORE ->
-                            "simulated nodes are no programs: use --cluster virtual";
+                            "simulated nodes are not real programs: use --cluster virtual";
                     case ELECTION_TIMEOUT ->
                             system.drawsElectionTimeouts()
                                     ? null

@@ -30,7 +30,7 @@ public interface Attached extends TestedSystem {
         return nodes == usualNodes()
                 ? Optional.empty()
                 : Optional.of(
-                        "%s has %s nodes, which run already: leave --nodes out"
+                        "%s has %s nodes, which are already running: leave --nodes out"
                                 .formatted(name(), usualNodes()));
     }
 

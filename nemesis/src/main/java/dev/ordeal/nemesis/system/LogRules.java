@@ -71,7 +71,7 @@ public record LogRules(List<String> failures, List<String> allowed, List<String>
     public static Pattern pattern(String rule) {
         if (rule.isBlank()) {
             throw new IllegalArgumentException(
-                    "a text for lines of a log is empty, so that every line has it");
+                    "a log pattern is empty, so it would match every line");
         }
         if (rule.length() < 3 || !rule.startsWith("/") || !rule.endsWith("/")) {
             return Pattern.compile(Pattern.quote(rule));

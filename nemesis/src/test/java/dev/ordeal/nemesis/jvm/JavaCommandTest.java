@@ -113,7 +113,7 @@ final class JavaCommandTest {
         assertThatExceptionOfType(ClusterException.class)
                 .isThrownBy(() -> read("python3", "server.py"))
                 .withMessage(
-                        "one JVM runs Java programs, and a node is started with \"python3 server.py\": use a command that begins with java, or --cluster virtual");
+                        "--cluster one-jvm runs only Java programs, but a node is started with \"python3 server.py\": use a command that begins with java, or --cluster virtual");
     }
 
     @Test

@@ -47,12 +47,12 @@ public record Inevitability(List<Moment> moments, List<Line> events) {
         Moment before = before();
         Moment after = after();
         if (after.bad <= before.bad) {
-            return "No moment decides: %s of %s runs without faults are violated from the start"
+            return "There is no decisive moment: %s of %s runs without faults are violated from the start"
                     .formatted(moments.getFirst().bad, before.runs);
         }
         return String.format(
                 Locale.ROOT,
-                "It became %s between %.3f s and %.3f s: %s of %s runs that go on from before are violated, and %s from after",
+                "It became %s between %.3f s and %.3f s: %s of %s runs that branch off before are violated, and %s that branch off after",
                 after.bad == after.runs ? "inevitable" : "likely",
                 before.atNanos / 1e9,
                 after.atNanos / 1e9,

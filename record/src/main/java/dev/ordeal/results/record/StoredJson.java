@@ -48,7 +48,7 @@ public final class StoredJson {
         try {
             JsonNode json = JSON.readTree(Files.readString(file));
             if (!json.isObject()) {
-                throw new RecordException(file + ": this is no JSON object");
+                throw new RecordException(file + ": this is not a JSON object");
             }
             int version = json.path(FIELD).asInt(VERSION);
             if (version > VERSION) {

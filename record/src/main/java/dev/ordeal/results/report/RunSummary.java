@@ -182,7 +182,7 @@ public record RunSummary(
             }
             String ended = RecordDigests.read(directory).map(RecordDigests::ended).orElse("");
             return ended.isEmpty()
-                    ? without(facts, UNFINISHED, "the run still goes on, or was killed")
+                    ? without(facts, UNFINISHED, "the run is still in progress, or was killed")
                     : ended.equals(RecordDigests.COMPLETE)
                             ? without(facts, UNFINISHED, "the record was not judged")
                             : without(facts, FAILED, ended);

@@ -387,7 +387,7 @@ public final class TextReport {
         if (verdict instanceof Verdict.Violated) {
             forProcesses
                     .map(Printable::line)
-                    .ifPresent(it -> line("With real processes, which was not tried:\n  " + it));
+                    .ifPresent(it -> line("To try it with real processes (untested):\n  " + it));
         }
     }
 

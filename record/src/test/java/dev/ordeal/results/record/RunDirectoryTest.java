@@ -139,6 +139,6 @@ final class RunDirectoryTest {
         Files.writeString(run.spec(), "");
         assertThatExceptionOfType(RecordException.class)
                 .isThrownBy(run::facts)
-                .withMessageContaining("this is no JSON object");
+                .withMessageContaining("this is not a JSON object");
     }
 }

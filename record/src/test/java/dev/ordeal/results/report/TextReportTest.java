@@ -107,7 +107,7 @@ final class TextReportTest {
         String text = TextReport.of(facts, TinyRun.history(folder), List.of(), TinyRun.judgement());
         assertThat(text)
                 .endsWith(
-                        "\nWith real processes, which was not tried:\n  "
+                        "\nTo try it with real processes (untested):\n  "
                                 + facts.command()
                                 + " --cluster process\n");
     }

@@ -144,7 +144,7 @@ public final class ComposeFile {
         for (ComposeService service : services.values()) {
             if (!service.name.matches("[\\w.-]{1,200}")) {
                 service.keys.problem(
-                        "a name has up to 200 letters, digits, dots, dashes and underscores: rename the service");
+                        "a name may contain up to 200 letters, digits, dots, dashes and underscores: rename the service");
                 continue;
             }
             for (NodeId node : machinesOf(service)) {
@@ -338,6 +338,7 @@ public final class ComposeFile {
         return servicesByKey.entrySet().stream()
                 .map(key -> key.getKey() + " (" + String.join(", ", key.getValue()) + ")")
                 .reduce((one, other) -> one + "; " + other)
-                .map(keys -> "virtual time does not honour this of the compose file: " + keys);
+                .map(keys ->
+                        "virtual time does not honour these parts of the compose file: " + keys);
     }
 }

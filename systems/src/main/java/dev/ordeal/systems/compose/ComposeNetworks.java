@@ -256,7 +256,7 @@ final class ComposeNetworks {
     private static String hostname(NodeId machine, ComposeService service) {
         Value hostname = service.keys.get("hostname");
         if (hostname.text().length() > HOST_NAME_MAX) {
-            hostname.problem("a host name has up to " + HOST_NAME_MAX + " characters");
+            hostname.problem("a host name is limited to " + HOST_NAME_MAX + " characters");
         }
         return hostname.text().isEmpty() ? machine.name() : hostname.text();
     }

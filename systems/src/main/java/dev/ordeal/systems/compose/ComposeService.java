@@ -241,7 +241,7 @@ public final class ComposeService {
                                 condition.textOr("service_started").toUpperCase(Locale.ROOT)));
             } catch (IllegalArgumentException e) {
                 condition.problem(
-                        "this is service_started, service_healthy or service_completed_successfully");
+                        "this must be service_started, service_healthy or service_completed_successfully");
             }
         }
     }

@@ -56,7 +56,7 @@ record Interpolation(Function<String, @Nullable String> variables) {
             throw new IllegalArgumentException(
                     "${"
                             + expression
-                            + "} is no variable: write ${NAME} or ${NAME:-default}, or $$ for a dollar sign");
+                            + "} is not a variable: write ${NAME} or ${NAME:-default}, or $$ for a dollar sign");
         }
         Optional<String> value =
                 Optional.ofNullable(variables.apply(parts.group(1)))

@@ -29,7 +29,7 @@ final class Scalars {
         Matcher part = PART.matcher(line);
         while (part.find()) {
             if (part.group().matches("['\"]")) {
-                throw new IllegalArgumentException("a quote does not end: close it");
+                throw new IllegalArgumentException("a quote is not closed");
             }
             if (part.group().matches("[;&|<>]")) {
                 if (isInWord && part.group().equals(">") && words.getLast().matches("\\d+")) {

@@ -52,7 +52,8 @@ record ServiceLifecycle(
                     new RestartPolicy(false, attempts == 0 ? Integer.MAX_VALUE : attempts);
             case "", "no", "none" -> RestartPolicy.NO;
             default -> {
-                condition.problem("this is no, always, unless-stopped, on-failure or on-failure:N");
+                condition.problem(
+                        "this must be no, always, unless-stopped, on-failure or on-failure:N");
                 yield RestartPolicy.NO;
             }
         };

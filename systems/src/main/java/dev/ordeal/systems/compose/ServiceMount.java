@@ -31,7 +31,7 @@ record ServiceMount(
             Path here = entry.directory();
             ServiceMount mount = entry.isMap() ? ofMap(entry, here) : ofText(entry.text(), here);
             if (!mount.target.matches("/.*[^/].*")) {
-                entry.problem("the place in the container must be an absolute path below /");
+                entry.problem("the mount target must be an absolute path below /");
             } else if (mount.isOfRealMachine() || entry.option("type").text().equals("image")) {
                 ignored.accept("the volume " + mount.target);
             } else {
@@ -109,7 +109,7 @@ record ServiceMount(
         Path source = sourceOf(definitions.get(name), entry.option("mode").textOr("0444"));
         if (!Files.isRegularFile(source)) {
             entry.problem(
-                    name + " needs a file that is there, a content, or a variable that is set");
+                    name + " needs an existing file, inline content, or a variable that is set");
         }
         return new ServiceMount(
                 Kind.READ_ONLY,

@@ -179,7 +179,7 @@ final class Value {
         if (content instanceof Text text) {
             return attempt(() -> document.interpolation.fill(text.template), missing);
         }
-        problem("this must be a text");
+        problem("this must be a string");
         return missing;
     }
 

@@ -208,7 +208,7 @@ final class FileTree {
                 continue;
             }
             if (++links > MOST_LINKS) {
-                throw new IOException("the links of " + path + " in the image lead in a circle");
+                throw new IOException("the links of " + path + " in the image form a loop");
             }
             String target = Objects.requireNonNull(files.get(next)).entry.target();
             names(target).reversed().forEach(names::addFirst);

@@ -64,8 +64,7 @@ record ImageCache(Path directory) {
 
     Path layer(String digest) throws IOException {
         if (!digest.matches("sha256:[0-9a-f]{64}")) {
-            throw new IOException(
-                    "the image is damaged: \"" + digest + "\" is no digest of a layer");
+            throw new IOException("the image is damaged: \"" + digest + "\" is not a layer digest");
         }
         return directory.resolve("layers").resolve(digest.substring("sha256:".length()));
     }

@@ -35,7 +35,7 @@ public final class Postgres extends SqlSystem implements ContainerImage, SelfCon
         mode(
                 "repeatable-read",
                 "the level of that name; PostgreSQL documents that it is snapshot isolation, which is not the same");
-        mode("snapshot-isolation", "repeatable read, taken for what it is");
+        mode("snapshot-isolation", "repeatable read, checked as snapshot isolation");
         mode("read-committed", "the level of that name");
     }
 

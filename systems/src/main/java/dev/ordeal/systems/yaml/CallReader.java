@@ -70,7 +70,8 @@ record CallReader(
             return Optional.empty();
         }
         if (request.isPresent()) {
-            operation.refuse("sql", "an operation has http or sql: leave one of them out");
+            operation.refuse(
+                    "sql", "an operation cannot have both http and sql: remove one of them");
             return Optional.of(steps.single(operation, http(operation, request.get())));
         }
         SqlCall call = sql(operation, statements);
@@ -111,10 +112,10 @@ record CallReader(
         }
         String advice =
                 name.equals(Operations.SETUP)
-                        ? "it runs before any log-in, and has only what its steps keep; for each key, use another name and  at: start"
+                        ? "it runs before any log-in, and can use only values that its own steps keep; to run it for each key, rename it and add  at: start"
                         : "choose from {" + String.join("}, {", variables) + "}";
         return Optional.of(
-                "%s has no placeholder {%s}: %s; the text itself is written {{%s}}"
+                "%s has no placeholder {%s}: %s; for literal braces, write {{%s}}"
                         .formatted(name, String.join("}, {", unknown), advice, unknown.getFirst()));
     }
 
@@ -124,7 +125,7 @@ record CallReader(
         if (!isRight) {
             operation.problem(
                     "http",
-                    "http is a method and a path, without host and spaces, such as \"POST /orders/{key}\"; not \"%s\""
+                    "http must be a method and a path, without a host or spaces, such as \"POST /orders/{key}\"; not \"%s\""
                             .formatted(request));
         }
         RequestHeaders headers =
@@ -132,7 +133,8 @@ record CallReader(
         JsonNode body = operation.json("body").orElse(TextNode.valueOf(""));
         Map<String, List<String>> form = operation.map("form", Section::oneOrMore);
         if (operation.has("form")) {
-            operation.refuse("body", "a request has body or form: leave one of them out");
+            operation.refuse(
+                    "body", "a request cannot have both body and form: remove one of them");
             headers = headers.overriddenBy(FORM);
             body = TextNode.valueOf(encoded(form));
         }
@@ -164,7 +166,7 @@ record CallReader(
                             () ->
                                     section.problem(
                                             key,
-                                            "%s has statuses such as 409, 4xx, or 200 false with a text of the body; not \"%s\""
+                                            "%s must list statuses such as 409, 4xx, or 200 false (a status and text in the body); not \"%s\""
                                                     .formatted(key, typed)));
         }
         return rules;
@@ -213,7 +215,8 @@ record CallReader(
         if (!result.isEmpty() && !result.startsWith("/")) {
             operation.problem(
                     "result",
-                    "result is a JSON pointer such as /items/0/id, not \"%s\"".formatted(result));
+                    "result must be a JSON pointer such as /items/0/id, not \"%s\""
+                            .formatted(result));
         }
         return new HttpCall.Reading(
                 result,
@@ -230,7 +233,7 @@ record CallReader(
             if (quotesVariable) {
                 operation.problem(
                         key,
-                        "a placeholder is a parameter of the statement: leave out the quotes around it, or write {{…}} for the text itself");
+                        "a placeholder becomes a bind parameter: remove the quotes around it, or write {{…}} for literal braces");
             }
             if (!name.equals(Operations.SETUP)
                     && ENDS_TRANSACTION
@@ -238,7 +241,7 @@ record CallReader(
                             .find()) {
                 operation.problem(
                         key,
-                        "the statements of an operation are one transaction: leave out begin, commit and rollback");
+                        "the statements of an operation already run in one transaction: leave out begin, commit and rollback");
             }
         }
     }
@@ -248,7 +251,8 @@ record CallReader(
         List<String> refused = new ArrayList<>(operation.oneOrMore("refused"));
         if (!refused.stream().allMatch(it -> it.matches("[0-9A-Z]{2,5}|" + SqlCall.NO_ROWS))) {
             operation.problem(
-                    "refused", "refused has SQLSTATEs such as 23505, or no-rows; not " + refused);
+                    "refused",
+                    "refused must list SQLSTATEs such as 23505, or no-rows; not " + refused);
         }
         // An update of a row that nobody has inserted is no acknowledged write.
         boolean isSingleChange =

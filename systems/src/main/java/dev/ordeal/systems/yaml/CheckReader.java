@@ -58,7 +58,7 @@ final class CheckReader {
         if (kinds.size() != 1) {
             checks.problem(
                     name,
-                    "a check is a command such as [python3, stock.py], or has exactly one of no_rows, each, unique and total");
+                    "a check must be a command such as [python3, stock.py], or have exactly one of no_rows, each, unique and total");
             return Optional.empty();
         }
         if (Stream.of(NO_ROWS, "sql", "http", "in").filter(check::has).count() != 1) {
@@ -66,7 +66,7 @@ final class CheckReader {
                     name,
                     check.has(NO_ROWS)
                             ? "no_rows is the query itself: leave out sql, http and in"
-                            : "a check gets its rows from exactly one of sql, http and in");
+                            : "a check must get its rows from exactly one of sql, http and in");
             return Optional.empty();
         }
         Promise promise =
@@ -124,7 +124,7 @@ final class CheckReader {
     /// A single slash stands for the whole row.
     private static String pointer(Section section, String key, String typed) {
         if (!typed.startsWith("/")) {
-            section.problem(key, "a column or field is named by a JSON pointer: write /" + typed);
+            section.problem(key, "a column or field must be a JSON pointer: write /" + typed);
         }
         return typed.equals("/") ? "" : typed;
     }
@@ -144,7 +144,7 @@ final class CheckReader {
                         : Map.of(operation(check, TOTAL, check.text(TOTAL)), "1");
         String initial = check.optionalText("initial").orElse("0");
         if (!initial.matches(NUMBER)) {
-            check.problem("initial", "initial is a number, not \"%s\"".formatted(initial));
+            check.problem("initial", "initial must be a number, not \"%s\"".formatted(initial));
         }
         String sum =
                 check.optionalText("sum").map(typed -> pointer(check, "sum", typed)).orElse("");
@@ -160,7 +160,7 @@ final class CheckReader {
                         .noneMatch(value -> amount.matches("-?\\{" + Pattern.quote(value) + "}"))) {
             amounts.problem(
                     operation,
-                    "an amount is a number, or one of the operation's values such as \"{amount}\" or \"-{amount}\"; not \"%s\""
+                    "an amount must be a number, or one of the operation's values such as \"{amount}\" or \"-{amount}\"; not \"%s\""
                             .formatted(amount));
         }
         return amount;
@@ -171,12 +171,12 @@ final class CheckReader {
         String unused = pointer(where, pointer, pointer);
         for (String used : Variables.namesIn(text)) {
             if (!check.has(EACH)) {
-                where.problem(pointer, "where has placeholders only with each");
+                where.problem(pointer, "\"where\" can use placeholders only in an \"each\" check");
             } else if (!(used.equals(KEY) || values.contains(used))
                     || text.contains("{" + used + ":")) {
                 where.problem(
                         pointer,
-                        "where can have the placeholders "
+                        "\"where\" can use only the placeholders "
                                 + Stream.concat(Stream.of(KEY), values.stream())
                                         .collect(Collectors.joining("}, {", "{", "}")));
             }
@@ -193,7 +193,7 @@ final class CheckReader {
             if (!known.contains(typed)) {
                 check.problem(
                         "in",
-                        "in names a route under outside or, for unique, an operation; \"%s\" is none of %s"
+                        "\"in\" must name a route under outside or, for unique, an operation; \"%s\" is not one of %s"
                                 .formatted(typed, known));
             } else if (check.has(UNIQUE)
                     && routes.contains(typed)
@@ -214,7 +214,7 @@ final class CheckReader {
                 && (check.has("http") ? placeholders().contains(Variables.CLIENT) : isPerClient)) {
             checks.problem(
                     name,
-                    "only each can use the values of a client: this check reads once for all of them");
+                    "only an \"each\" check can use per-client values: this check reads once for all clients");
         }
         return new DeclaredCheck.Source(
                 used.stream().anyMatch(operations::isOfKey),
@@ -242,14 +242,14 @@ final class CheckReader {
                 && ALWAYS_A_ROW.matcher(query).matches()) {
             check.problem(
                     key,
-                    "this query has a row whatever the table holds: select the rows themselves");
+                    "this query always returns a row, even for an empty table: select the rows themselves");
         }
         return reader.query(check, key);
     }
 
     private Call request(CallReader reader) {
         if (check.isMap("result")) {
-            check.problem("result", "the result of a check is a JSON pointer, such as /items");
+            check.problem("result", "the result of a check must be a JSON pointer, such as /items");
         }
         Call call = reader.http(check, check.text("http"));
         if (!check.flag("read_only").orElse(isSafeRequest(call))) {

@@ -49,7 +49,7 @@ final class ChecksSection {
         if (!name.matches("[a-z][a-z0-9-]*")) {
             checks.problem(
                     name,
-                    "a check is named with small letters, digits and dashes, not \"%s\""
+                    "a check name must consist of lowercase letters, digits and dashes, not \"%s\""
                             .formatted(name));
         }
         programs.add(
@@ -64,7 +64,7 @@ final class ChecksSection {
         if (!name.matches("[\\p{L}\\d][\\p{L}\\d '_-]*")) {
             checks.problem(
                     name,
-                    "a check is named with letters, digits, spaces and dashes, not \"%s\""
+                    "a check name must consist of letters, digits, spaces and dashes, not \"%s\""
                             .formatted(name));
         } else if (load.ownLoads.isEmpty()) {
             checks.problem(

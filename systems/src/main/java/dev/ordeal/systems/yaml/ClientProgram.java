@@ -118,7 +118,7 @@ final class ClientProgram implements AutoCloseable {
 
     private ClusterException printed(String garbage) {
         return wrong(
-                "printed \"%s\", which is no answer: it must print one JSON object a line, such as {\"id\":1,\"type\":\"ok\"}, and all else to its standard error"
+                "printed \"%s\", which is not a valid answer: it must print one JSON object per line, such as {\"id\":1,\"type\":\"ok\"}, and everything else to its standard error"
                         .formatted(garbage));
     }
 
@@ -136,12 +136,12 @@ final class ClientProgram implements AutoCloseable {
                             ? "by closing its standard output"
                             : "with exit code " + ended.process.exitValue();
             throw wrong(
-                    "ended %s times, at last %s: %s; it must go on until its standard input ends (%s)"
+                    "ended %s times, most recently %s: %s; it must keep running until its standard input ends (%s)"
                             .formatted(lives, how, lastLine(), log));
         }
         if (!ended.over && (!ended.answered || lives >= LIVES)) {
             throw wrong(
-                    "answers no more, although it was started anew: it must answer each line that it reads, after a timeout with \"type\":\"info\" (%s)"
+                    "has stopped answering, even after a restart: it must answer each line that it reads, after a timeout with \"type\":\"info\" (%s)"
                             .formatted(log));
         }
         shortLives = lives;

@@ -48,7 +48,7 @@ record ComposeSection(
         if (new HashSet<>(nodes).size() < nodes.size()) {
             compose.problem(
                     "nodes",
-                    "compose.nodes names a service twice: each node is a service of its own");
+                    "compose.nodes names a service twice: each node must be a separate service");
         }
         List<Path> images =
                 compose.optionalTexts("images").orElse(List.of()).stream()
@@ -68,7 +68,7 @@ record ComposeSection(
                 .forEach(path ->
                         compose.problem(
                                 "writable",
-                                "compose.writable has absolute paths of directories below /, not \""
+                                "compose.writable must list absolute paths of directories below /, not \""
                                         + path
                                         + "\""));
         compose.nothingElse();

@@ -111,7 +111,7 @@ public final class ComposedServices {
         if (nodes > Services.MOST_NODES) {
             keys.problem(
                     "file",
-                    "the services have %s nodes together, and %s are possible: leave some out with compose.without"
+                    "the services have %s nodes in total, but the limit is %s: leave some out with compose.without"
                             .formatted(nodes, Services.MOST_NODES));
         }
     }

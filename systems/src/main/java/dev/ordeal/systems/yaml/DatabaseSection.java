@@ -139,7 +139,7 @@ record DatabaseSection(Database login, String service, int port) {
         } else if (driver.isEmpty()) {
             section.problem(
                     "service",
-                    "nothing tells which database %s is: add  driver: postgresql  or  driver: mariadb"
+                    "cannot detect which database %s is: add  driver: postgresql  or  driver: mariadb"
                             .formatted(name));
         }
         boolean isMariaDb = driver.equals(Optional.of(Driver.MARIADB));

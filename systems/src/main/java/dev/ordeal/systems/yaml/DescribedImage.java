@@ -19,7 +19,7 @@ record DescribedImage(@Nullable Path build, List<String> packages) {
         List<String> packages = build == null ? docker.texts("packages") : List.of();
         if (!packages.stream().allMatch(name -> name.matches("[a-z0-9][a-z0-9.+-]*"))) {
             docker.problem(
-                    "packages", "docker.packages has names of Debian packages, not " + packages);
+                    "packages", "docker.packages must list Debian package names, not " + packages);
         }
         docker.nothingElse();
         return new DescribedImage(build, packages);

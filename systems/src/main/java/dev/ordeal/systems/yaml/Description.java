@@ -171,7 +171,7 @@ final class Description {
         if (!typed.equals("all") && !typed.equals("none")) {
             all.problem(
                     "inherit",
-                    "inherit is none, all, or a list of variables such as [PATH], not \""
+                    "inherit must be none, all, or a list of variables such as [PATH], not \""
                             + typed
                             + "\"");
         }
@@ -219,7 +219,7 @@ final class Description {
                             all.refuse(
                                     key,
                                     key
-                                            + " is for nodes that Ordeal starts, and these it does not: leave it out, or attach and compose"));
+                                            + " cannot be combined with attach or compose, which already define the nodes: remove it"));
         }
         return foreign;
     }
@@ -227,7 +227,7 @@ final class Description {
     private void oneOf(String first, String second) {
         if (all.has(first) && all.has(second)) {
             String both = first + " and " + second;
-            all.problem(second, both + " say the same in two ways: leave one of them out");
+            all.problem(second, both + " cannot be combined: remove one of them");
         }
     }
 

@@ -32,7 +32,7 @@ record HttpTarget(Section http, String service, int port) {
         }
         http.problem(
                 "to",
-                "http.to is a service and its port for plain HTTP, such as \"api:8000\"; not \"%s\""
+                "http.to must be a service and its port for plain HTTP, such as \"api:8000\"; not \"%s\""
                         .formatted(typed));
         return new HttpTarget(http, typed, DEFAULT_PORT);
     }

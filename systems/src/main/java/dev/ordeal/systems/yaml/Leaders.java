@@ -127,7 +127,7 @@ final class Leaders {
             // The message below covers it.
         }
         throw new ClusterException(
-                "%s answered the question for the leader with %s: it must say who leads, such as {\"leader\": \"%s\"}"
+                "%s answered the leader query with %s: it must say who leads, such as {\"leader\": \"%s\"}"
                         .formatted(node.id(), shortened(text), node.id()));
     }
 

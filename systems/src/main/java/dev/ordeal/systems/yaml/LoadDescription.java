@@ -111,14 +111,14 @@ final class LoadDescription {
         if (all.has("claims") && levels.isEmpty()) {
             all.problem(
                     "claims",
-                    "claims is empty: say what the system promises of each workload that its client knows, such as  {register: linearizable}");
+                    "claims is empty: state the system's guarantee for each workload that its client supports, such as  {register: linearizable}");
         }
         levels.forEach((kind, level) -> {
             if (!judged(kind).contains(level)) {
                 String known = String.join(", ", judged(kind));
                 all.problem(
                         "claims",
-                        "claims." + kind + " is one of " + known + ", not \"" + level + "\"");
+                        "claims." + kind + " must be one of " + known + ", not \"" + level + "\"");
             }
         });
         List<String> lacking = all.optionalTexts("lacks").orElse(List.of());

@@ -43,14 +43,15 @@ final class NamedServices {
         this.file = file;
         this.commands = commands;
         OF_EACH.forEach(key ->
-                file.refuse(key, key + " belongs to a service: move it below the name of one"));
+                file.refuse(key, key + " belongs to a service: move it under services.NAME"));
         file.refuse(
-                "nodes", "with services, each has its own number of nodes: write  count: 2  there");
+                "nodes",
+                "nodes cannot be combined with services: write  count: 2  under each service instead");
         List.of("attach", "compose", "links", "members")
                 .forEach(key ->
                         file.refuse(
                                 key,
-                                key + " is for a system without services: leave one of them out"));
+                                key + " cannot be combined with services: remove one of them"));
         Section services = file.section("services").orElseThrow();
         services.keys().forEach(name -> read(services, name));
         all.forEach(this::checkOrder);
@@ -62,13 +63,13 @@ final class NamedServices {
                         .noneMatch(port -> port.name().equals(TestedSystem.CLIENT))) {
             file.problem(
                     "services",
-                    "no service has a port named client: give the one that clients call  ports: {client: 8000}");
+                    "no service has a port named client: add  ports: {client: 8000}  to the service that clients call");
         }
         int nodes = all.stream().mapToInt(ServiceDescription::count).sum();
         if (nodes > Services.MOST_NODES) {
             file.problem(
                     "services",
-                    "the services have %s nodes together, and %s are possible"
+                    "the services have %s nodes in total, but the limit is %s"
                             .formatted(nodes, Services.MOST_NODES));
         }
     }
@@ -104,7 +105,7 @@ final class NamedServices {
     private static Optional<String> whyNotNamed(String name, Set<String> names) {
         if (!name.matches("[a-z][a-z0-9-]{0,49}")) {
             return Optional.of(
-                    "the name of a service is a host name, with up to 50 small letters, digits and dashes, not \"%s\""
+                    "a service name must be a host name of up to 50 lowercase letters, digits and dashes, not \"%s\""
                             .formatted(name));
         }
         String stem = name.replaceFirst("-\\d+$", "");

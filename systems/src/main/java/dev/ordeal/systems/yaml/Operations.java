@@ -76,7 +76,9 @@ final class Operations {
         boolean isOnlyWorkload = file.has("operations") && claimed.isEmpty() && !file.has("tests");
         if (load.isEmpty()
                 && (isOnlyWorkload || (!first.isEmpty() && claimed.isEmpty()) || !last.isEmpty())) {
-            file.problem("operations", "no operation belongs to the load: give one  weight: 1");
+            file.problem(
+                    "operations",
+                    "no operation runs during the load: add  weight: 1  to at least one");
         }
     }
 
@@ -111,7 +113,8 @@ final class Operations {
                 && !hasSqlService
                 && byName.values().stream().anyMatch(it -> it.service().isEmpty())) {
             file.problem(
-                    "operations", "there are both http and sql: give each operation its service");
+                    "operations",
+                    "the operations use both http and sql: set service on each of them");
         }
     }
 
@@ -179,7 +182,7 @@ final class Operations {
             if (!missing.isEmpty()) {
                 String otherwise =
                         missing.contains(Operation.CAS)
-                                ? "; a system without cas says  lacks: [cas]"
+                                ? "; if the system has no cas, add  lacks: [cas]"
                                 : "";
                 file.problem(
                         "claims",
@@ -212,7 +215,7 @@ final class Operations {
                     .forEach(key ->
                             operation.refuse(
                                     key,
-                                    "%s belongs to a claimed workload, which draws it: leave out %s, or rename the operation"
+                                    "%s belongs to a claimed workload, which generates it: leave out %s, or rename the operation"
                                             .formatted(name, key)));
             ifAbsent =
                     name.equals(Operation.CAS) && call != null
@@ -226,12 +229,12 @@ final class Operations {
         if (!name.matches("[A-Za-z][\\w-]*") || (call == null && name.equals("close"))) {
             all.problem(
                     name,
-                    "an operation is named with letters, digits and dashes, and close ends a lane of the client program: rename \"%s\""
+                    "an operation name must consist of letters, digits and dashes, and close is reserved for the client protocol: rename \"%s\""
                             .formatted(name));
         } else if (call == null && !hasClient) {
             all.problem(
                     name,
-                    "%s needs http or sql, or the file a client: add  http: \"POST /orders/{key}\""
+                    "%s needs http or sql, unless the file names a client program: add  http: \"POST /orders/{key}\""
                             .formatted(name));
         }
         return new DescribedOperation(
@@ -314,7 +317,7 @@ final class Operations {
         if (!name.matches("(?!key$|value$)[A-Za-z]\\w*")) {
             values.problem(
                     name,
-                    "a value is named with letters and digits, and not key or value: rename \"%s\""
+                    "a value name must consist of letters and digits, and cannot be key or value: rename \"%s\""
                             .formatted(name));
         } else if (typed.isArray()
                 && !typed.isEmpty()
@@ -334,14 +337,14 @@ final class Operations {
             if (shortest > longest || longest > MAX_TEXT) {
                 values.problem(
                         name,
-                        "the length of %s is a range within 0..%s, not %s"
+                        "the length of %s must be a range within 0..%s, not %s"
                                 .formatted(name, MAX_TEXT, typed));
             }
             return new OwnLoad.Drawn.Text(shortest, longest, text.group(1).equals("ascii"));
         } else if (!typed.asText().equals("key")) {
             values.problem(
                     name,
-                    "%s is a range such as 1..5, a list to choose from, a text such as ascii 1..200 or unicode 1..200, or key; not %s"
+                    "%s must be a range such as 1..5, a list to choose from, a random string such as ascii 1..200 or unicode 1..200, or key; not %s"
                             .formatted(name, typed));
         }
         return new OwnLoad.Drawn.OtherKey();

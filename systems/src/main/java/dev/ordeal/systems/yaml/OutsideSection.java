@@ -44,10 +44,10 @@ final class OutsideSection {
         if (!isValid || ports.getFirst() > 65_535) {
             hosts.problem(
                     key,
-                    "outside has host names such as api.example.com or api.example.com:8443, without scheme, path or wildcard; not \"%s\""
+                    "the keys under outside must be host names such as api.example.com or api.example.com:8443, without scheme, path or wildcard; not \"%s\""
                             .formatted(key));
         } else if (isInside(host, services)) {
-            hosts.problem(key, host + " is a machine of the run, so it cannot be outside");
+            hosts.problem(key, host + " is a host inside the simulation, so it cannot be outside");
         }
         Section named = hosts.section(key).orElseThrow();
         if (hosts.isMap(key) && named.keys().isEmpty()) {
@@ -68,7 +68,7 @@ final class OutsideSection {
         if (!name.matches("(?!late$|lost$)[A-Za-z][\\w-]*")) {
             named.problem(
                     name,
-                    "a route is named with letters, digits and dashes, and not late or lost: rename \"%s\""
+                    "a route name must consist of letters, digits and dashes, and cannot be late or lost: rename \"%s\""
                             .formatted(name));
         } else if (routes.stream().anyMatch(other -> other.name().equals(name))) {
             named.problem(name, "another host has a route named %s: rename one".formatted(name));
@@ -82,12 +82,12 @@ final class OutsideSection {
         if (!isValid) {
             route.refuse(
                     "http",
-                    "http is a method and a path, without host and query, such as \"POST /charges/{id}/refunds\"; not \"%s\""
+                    "http must be a method and a path, without a host or query, such as \"POST /charges/{id}/refunds\"; not \"%s\""
                             .formatted(typed));
         } else if (!Collections.disjoint(StubRoute.placeholders(path), AnswerTemplate.GENERATED)) {
             route.problem(
                     "http",
-                    "the stub makes {uuid} and {number} itself: rename the placeholder in the path");
+                    "the stub generates {uuid} and {number} itself: rename the placeholder in the path");
         }
         StubRoute read =
                 new StubRoute(
@@ -98,7 +98,7 @@ final class OutsideSection {
                 .ifPresent(earlier ->
                         route.problem(
                                 "http",
-                                "%s comes first and takes all requests of %s: swap them, or leave one out"
+                                "%s comes first and matches every request for %s: swap them, or leave one out"
                                         .formatted(earlier.name(), name)));
         routes.add(read);
         route.nothingElse();
@@ -109,7 +109,7 @@ final class OutsideSection {
         if (!source.matches("(?i)(?!(true|false|yes|no)$)[\\w.-]+|/.+")) {
             route.refuse(
                     "idempotency",
-                    "idempotency is a header such as Idempotency-Key, or a JSON pointer such as /request_id; not \"%s\""
+                    "idempotency must be a header such as Idempotency-Key, or a JSON pointer such as /request_id; not \"%s\""
                             .formatted(source));
         }
         return source;

@@ -50,7 +50,8 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
         }
         String word = map.text(name).toLowerCase(Locale.ROOT);
         if (!List.of("true", "yes", "false", "no").contains(word)) {
-            map.problem(name, "tolerates.%s is true or false, not \"%s\"".formatted(name, word));
+            map.problem(
+                    name, "tolerates.%s must be true or false, not \"%s\"".formatted(name, word));
         }
         return word.equals("true") || word.equals("yes");
     }
@@ -63,7 +64,7 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
         if (oneValue.isPresent() == neverFalls.isPresent()) {
             map.problem(
                     name,
-                    "an invariant has either one_value or never_falls: write  {one_value: 'leads in term (\\d+)'}");
+                    "an invariant needs either one_value or never_falls: write  {one_value: 'leads in term (\\d+)'}");
             return Optional.empty();
         }
         try {

@@ -31,9 +31,9 @@ record RequestHeaders(Map<String, String> byName, String credentials) {
         if (!name.matches("[\\w.-]+") || value.chars().anyMatch(Character::isISOControl)) {
             headers.problem(
                     name,
-                    "a header has a name of letters, digits and dashes, and a value of one line");
+                    "a header name must consist of letters, digits and dashes, and its value must be a single line");
         } else if (name.matches("(?i)content-length|transfer-encoding")) {
-            headers.problem(name, name + " follows from the body: leave it out");
+            headers.problem(name, name + " is computed from the body: leave it out");
         }
         return value;
     }

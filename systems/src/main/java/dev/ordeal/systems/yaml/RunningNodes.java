@@ -45,7 +45,7 @@ final class RunningNodes extends ForeignNodes {
         if (!id.equals("n" + number)) {
             all.problem(
                     id,
-                    "nodes are called n1, n2, … in this order, and node %s is called \"%s\": rename it"
+                    "nodes must be named n1, n2, … in this order, but node %s is called \"%s\": rename it"
                             .formatted(number, id));
             return;
         }

@@ -131,7 +131,7 @@ public final class Section {
             String key =
                     tuple.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "a key";
             if (content.put(key, tuple) != null) {
-                String twice = "\"" + key + "\" is there twice: leave one of them out";
+                String twice = "\"" + key + "\" appears twice: remove one of them";
                 file.add(tuple.getKeyNode(), path(key), twice);
             }
         }
@@ -230,8 +230,8 @@ public final class Section {
         if (value instanceof ScalarNode scalar && !scalar.getTag().equals(Tag.NULL)) {
             return scalar.getValue();
         }
-        String quotes = value instanceof MappingNode ? ": put what has { } in it into quotes" : "";
-        file.add(value, path, path + " must be a text, not " + kind(value) + quotes);
+        String quotes = value instanceof MappingNode ? ": quote values that contain { }" : "";
+        file.add(value, path, path + " must be a string, not " + kind(value) + quotes);
         return "wrong";
     }
 
@@ -245,7 +245,7 @@ public final class Section {
             if (value instanceof SequenceNode list && !list.getValue().isEmpty()) {
                 return list.getValue().stream().map(one -> text(one, path(key))).toList();
             }
-            String wrong = path(key) + " must be a list of texts, not " + kind(value);
+            String wrong = path(key) + " must be a list of strings, not " + kind(value);
             problem(key, wrong + ": write  " + example(path(key)));
             return List.of("wrong");
         });
@@ -276,7 +276,7 @@ public final class Section {
                     if (index < 0) {
                         problem(
                                 key,
-                                "%s is one of %s, not \"%s\""
+                                "%s must be one of %s, not \"%s\""
                                         .formatted(path(key), String.join(", ", words), typed));
                     }
                     return constants.get(Math.max(0, index));
@@ -289,7 +289,7 @@ public final class Section {
                     if (!typed.matches("\\d{1,6} ?(ms|s|m)")) {
                         problem(
                                 key,
-                                "%s is a duration such as 500ms, 30s or 2m, not \"%s\""
+                                "%s must be a duration such as 500ms, 30s or 2m, not \"%s\""
                                         .formatted(path(key), typed));
                         return Duration.ZERO;
                     }
@@ -395,7 +395,7 @@ public final class Section {
             Optional<String> meant =
                     Closest.to(key.toLowerCase(Locale.ROOT).replace('-', '_'), absent);
             meant.ifPresent(missing::remove);
-            String others = "correct it or leave it out; there are " + String.join(", ", asked);
+            String others = "correct or remove it; the valid keys are " + String.join(", ", asked);
             String advice = meant.map(it -> "write " + it).orElse(others);
             String path = path(key);
             file.add(tuple.getKeyNode(), path, "there is no key \"" + path + "\": " + advice);

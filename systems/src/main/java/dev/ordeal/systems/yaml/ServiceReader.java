@@ -83,7 +83,7 @@ final class ServiceReader {
         if (signal.isEmpty()) {
             service.problem(
                     "stop_signal",
-                    "stop_signal is a signal such as SIGINT or 2, not \"" + typed + "\"");
+                    "stop_signal must be a signal such as SIGINT or 2, not \"" + typed + "\"");
         }
         return new GracefulStop(
                 signal.orElse(GracefulStop.SIGTERM),
@@ -107,7 +107,7 @@ final class ServiceReader {
                 || !(typed.equalsIgnoreCase("tcp") || typed.startsWith("tcp:"))) {
             service.problem(
                     "ready",
-                    "ready is tcp, tcp:PORT with one of the ports %s, an address such as \"http://{ip}:{client}/health\", or a list with a command; not \"%s\""
+                    "ready must be tcp, tcp:PORT with one of the ports %s, a URL such as \"http://{ip}:{client}/health\", or a command as a list; not \"%s\""
                             .formatted(portNames, typed));
         }
         return new Readiness.Accepts(port);
@@ -132,7 +132,7 @@ final class ServiceReader {
     private Chore chore(Section chores, String key) {
         String[] parts = key.split(":", name.isEmpty() && service.has("compose") ? 2 : 1);
         if (!parts[0].matches("[A-Za-z0-9_-]+")) {
-            chores.problem(key, "a chore is named with one word, not \"" + key + "\"");
+            chores.problem(key, "a chore name must be a single word, not \"" + key + "\"");
         }
         return new Chore(
                 parts[0], parts.length == 2 ? parts[1] : name, question(chores, key).orElseThrow());
@@ -160,15 +160,16 @@ final class ServiceReader {
         numbers.forEach((port, number) -> {
             if (!port.matches("[a-z][a-z0-9_-]*")) {
                 service.problem(
-                        "ports", "a port is named with small letters, not \"" + port + "\"");
+                        "ports",
+                        "a port name must consist of lowercase letters, not \"" + port + "\"");
             } else if (Template.SIMPLE.contains(port)) {
                 service.problem(
                         "ports",
-                        "a port cannot be called %s, since {%s} stands for something else: rename it"
+                        "a port cannot be called %s, since {%s} is a built-in placeholder: rename it"
                                 .formatted(port, port));
             } else if (Collections.frequency(numbers.values(), number) > 1) {
                 String twice = "ports has the number " + number + " twice";
-                service.problem("ports", twice + ": each port of a node has its own");
+                service.problem("ports", twice + ": each port of a node needs a different number");
             }
         });
         return numbers.entrySet().stream().map(it -> new Port(it.getKey(), it.getValue())).toList();
@@ -179,7 +180,7 @@ final class ServiceReader {
         LinkRouting routing = LINKS.get(typed.toLowerCase(Locale.ROOT));
         if (routing == null) {
             String known = String.join(", ", LINKS.keySet());
-            service.problem("links", "links is one of " + known + ", not \"" + typed + "\"");
+            service.problem("links", "links must be one of " + known + ", not \"" + typed + "\"");
             return LinkRouting.NONE;
         }
         if (routing != LinkRouting.NONE && !portNames.contains(TestedSystem.PEER)) {
@@ -207,7 +208,7 @@ final class ServiceReader {
                     if (!isUrl(typed)) {
                         section.problem(
                                 key,
-                                "%s is an address such as \"http://{ip}:{client}/%s\", or a list with a command; not \"%s\""
+                                "%s must be a URL such as \"http://{ip}:{client}/%s\", or a command as a list; not \"%s\""
                                         .formatted(key, key, typed));
                     }
                     return new Question(

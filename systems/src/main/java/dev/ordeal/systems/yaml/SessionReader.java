@@ -67,7 +67,7 @@ final class SessionReader {
                                 taken.forEach(name ->
                                         keep.refuse(
                                                 name,
-                                                "an earlier operation of the start keeps %s for each key: choose another name"
+                                                "an earlier start operation already keeps %s for each key: choose another name"
                                                         .formatted(name))));
             }
         }

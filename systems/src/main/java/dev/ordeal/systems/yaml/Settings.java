@@ -25,7 +25,7 @@ record Settings(SortedMap<String, List<String>> choices, SortedMap<String, Strin
                                     if (!name.matches("[A-Za-z_][A-Za-z0-9_-]*")) {
                                         map.problem(
                                                 name,
-                                                "a setting is named with letters, digits, dashes and underscores, not \""
+                                                "a setting name must consist of letters, digits, dashes and underscores, not \""
                                                         + name
                                                         + "\"");
                                     } else if (name.equals("fsync")) {

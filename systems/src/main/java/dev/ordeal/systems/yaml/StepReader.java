@@ -52,16 +52,15 @@ record StepReader(List<String> drawn, boolean preparesSession) {
         KEYS_OF_STEP.forEach(key ->
                 operation.refuse(
                         key, key + " belongs to a request: move it into one of the steps"));
-        operation.refuse("sql", "an operation has steps or sql: leave one of them out");
+        operation.refuse("sql", "an operation cannot have both steps and sql: remove one of them");
         List<Flow.Step> steps = new ArrayList<>();
         CallReader reader = first;
         for (Section section : sections) {
             section.refuse(
-                    "sql",
-                    "a step is an HTTP request: give the statements an operation of their own");
+                    "sql", "a step must be an HTTP request: move the SQL to a separate operation");
             if (new Flow(steps).selectsResult()) {
                 section.refuse(
-                        "result", "only one step has the result: use keep for further values");
+                        "result", "only one step can have a result: use keep for further values");
             }
             section.require("http");
             Flow.Step step =
@@ -74,7 +73,7 @@ record StepReader(List<String> drawn, boolean preparesSession) {
                         .forEach(earlier ->
                                 earlier.refuse(
                                         "absent",
-                                        "absent would end the flow as done, without its later change: list the status under ok, refused or fail"));
+                                        "absent would end the flow as successful, and skip a later step that changes data: list the status under ok, refused or fail"));
             }
             steps.add(step);
             reader = reader.with(section.section("keep").map(Section::keys).orElse(Set.of()));
@@ -86,7 +85,7 @@ record StepReader(List<String> drawn, boolean preparesSession) {
         if (preparesSession) {
             step.refuse(
                     "twice",
-                    "a log-in and setup are not in the history, so nothing would check the copy: leave out twice");
+                    "a log-in and setup are not in the history, so nothing would check the duplicate request: leave out twice");
             if (step.isMap(Flow.RESULT)) {
                 step.refuse(Flow.RESULT, "a log-in and setup have no result: use keep");
             }
@@ -107,12 +106,13 @@ record StepReader(List<String> drawn, boolean preparesSession) {
         if (!name.matches("[A-Za-z]\\w*")) {
             all.problem(
                     name,
-                    "a kept value is named with letters, digits and _: rename \"%s\""
+                    "the name of a kept value must consist of letters, digits and _: rename \"%s\""
                             .formatted(name));
         } else if (drawn.contains(name) || List.of(Variables.CLIENT, Flow.RESULT).contains(name)) {
             all.problem(
                     name,
-                    "%s has a meaning already: keep the value under another name".formatted(name));
+                    "%s is already a placeholder: keep the value under another name"
+                            .formatted(name));
         }
         if (all.isMap(name)) {
             return keepFrom(all.section(name).orElseThrow());
@@ -121,7 +121,7 @@ record StepReader(List<String> drawn, boolean preparesSession) {
         if (!place.matches("/.*|[\\w-]+")) {
             all.problem(
                     name,
-                    "a value is kept from a JSON pointer such as /id, a header such as Location, {cookie: NAME} or {pattern: 'id=(\\d+)'}; not \"%s\""
+                    "a kept value must come from a JSON pointer such as /id, a header such as Location, {cookie: NAME} or {pattern: 'id=(\\d+)'}; not \"%s\""
                             .formatted(place));
         }
         return new Keep(place.startsWith("/") ? Keep.Source.JSON : Keep.Source.HEADER, place, null);
@@ -138,7 +138,9 @@ record StepReader(List<String> drawn, boolean preparesSession) {
             String key = source.name().toLowerCase(Locale.ROOT);
             if (keep.source() != Keep.Source.BODY) {
                 section.refuse(
-                        key, "a value comes from one of json, header and cookie: leave out " + key);
+                        key,
+                        "a value can come from only one of json, header and cookie: leave out "
+                                + key);
             }
             keep =
                     section.optionalText(key)
@@ -148,7 +150,7 @@ record StepReader(List<String> drawn, boolean preparesSession) {
         if (keep.source() == Keep.Source.JSON && !keep.place().matches("(/.*)?")) {
             section.problem(
                     "json",
-                    "json is a JSON pointer such as /items/0/id, not \"%s\""
+                    "json must be a JSON pointer such as /items/0/id, not \"%s\""
                             .formatted(keep.place()));
         }
         if (section.keys().isEmpty()) {
@@ -167,7 +169,7 @@ record StepReader(List<String> drawn, boolean preparesSession) {
             }
             section.problem(
                     "pattern",
-                    "pattern needs one pair of parentheses, around the value; write other groups as (?:…)");
+                    "pattern needs exactly one capturing group, around the value; write other groups as (?:…)");
         } catch (PatternSyntaxException e) {
             section.problem(
                     "pattern", "pattern is not a regular expression: " + e.getDescription());

@@ -135,7 +135,7 @@ final class YamlFile implements ComposeFile.Yaml {
             return text.toString();
         } catch (CharacterCodingException e) {
             throw invalid(
-                    firstBadLine(bytes), "this line is not text in UTF-8: save the file as such");
+                    firstBadLine(bytes), "this line is not valid UTF-8: save the file as UTF-8");
         } catch (IOException e) {
             throw new InvalidSystemException(file + ": it cannot be read: " + e.getMessage());
         }
@@ -154,7 +154,7 @@ final class YamlFile implements ComposeFile.Yaml {
             if (event instanceof CollectionStartEvent && ++depth > DEEPEST) {
                 throw invalid(
                         line(event.getStartMark()),
-                        "more than %s lists and maps are inside each other here: close them earlier"
+                        "more than %s lists and maps are nested here: check for missing closing brackets"
                                 .formatted(DEEPEST));
             } else if (event instanceof CollectionEndEvent) {
                 depth--;
@@ -172,26 +172,27 @@ final class YamlFile implements ComposeFile.Yaml {
         int here = line(e.getProblemMark());
         int began = e.getContextMark().isPresent() ? line(e.getContextMark()) : here;
         if (e.getProblem().contains("(TAB)")) {
-            return invalid(here, "a tab cannot indent a line in YAML: use spaces");
+            return invalid(here, "YAML does not allow tabs for indentation: use spaces");
         }
         if (problem.contains("another document")) {
-            return invalid(here, "a file has one description: remove what follows this ---");
+            return invalid(
+                    here,
+                    "the file must contain a single YAML document: remove what follows this ---");
         }
         if (problem.contains("expected ':'")) {
             return invalid(
                     began,
-                    "this is not YAML: there is no key with a value here: write  key: value, with a space behind the colon");
+                    "this is not YAML: expected a key and a value: write  key: value, with a space after the colon");
         }
         if (problem.contains("end of stream")
                 && String.valueOf(e.getContext()).contains("quoted")) {
-            return invalid(
-                    began, "this is not YAML: a quote begins here and does not end: close it");
+            return invalid(began, "this is not YAML: the quote that begins here is not closed");
         }
         return invalid(
                 here,
                 problem.contains("mapping values")
-                        ? "this is not YAML: a second colon, or a key that is not below the one before: put the text into quotes, or align the key"
-                        : "this is not YAML: %s; put texts with { } : @ or %% in them into quotes"
+                        ? "this is not YAML: a second colon, or a key that is wrongly indented: quote the value, or align the key"
+                        : "this is not YAML: %s; quote values that contain { } : @ or %%"
                                 .formatted(problem));
     }
 }

@@ -97,7 +97,7 @@ class YamlSystem extends DescribedSystem
     @Override
     public Optional<String> whyNotNodes(int nodes) {
         return Optional.of(
-                        "%s has %s nodes, by the count of each service: leave --nodes out"
+                        "%s has %s nodes, set by the count of each service: leave --nodes out"
                                 .formatted(name(), usualNodes()))
                 .filter(why -> usual.areNamed() && nodes != usualNodes());
     }

@@ -87,11 +87,11 @@ final class ChecksSectionTest {
                     {each: buy, http: "GET /{order}"}                           | no placeholder {order}
                     {each: buy, http: GET /orders}                              | tells the rows apart
                     {each: buy, http: "POST /{value}"}                          | read_only: true
-                    {each: buy, sql: "select count(*) from t where a = {value}"} | has a row whatever
+                    {each: buy, sql: "select count(*) from t where a = {value}"} | always returns a row
                     {no_rows: "select 1 from t where a = {value}"}              | no placeholder {value}
                     {unique: id, in: buy}                                       | write /id
-                    {unique: /id, in: charges}                                  | "charges" is none of
-                    {total: {buy: "{price}"}, sql: select 1}                    | an amount is a number
+                    {unique: /id, in: charges}                                  | "charges" is not one of
+                    {total: {buy: "{price}"}, sql: select 1}                    | an amount must be a number
                     """)
     void aMistakeHasItsLine(String check, String message) {
         assertThat(

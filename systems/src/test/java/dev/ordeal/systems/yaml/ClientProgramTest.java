@@ -156,8 +156,8 @@ final class ClientProgramTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "echo hello; cat >/dev/null                   | printed \"hello\", which is no answer: it must print one JSON object a line",
-                "echo '[1]'; cat >/dev/null                   | printed \"[1]\", which is no answer",
+                "echo hello; cat >/dev/null                   | printed \"hello\", which is not a valid answer: it must print one JSON object per line",
+                "echo '[1]'; cat >/dev/null                   | printed \"[1]\", which is not a valid answer",
                 "echo 'no module named x' >&2; exit 3         | ended with exit code 3 before it answered: no module named x (",
                 "exec nothing-like-this                       | ended with exit code 127 before it answered: ",
                 "cat >/dev/null                               | did not answer {\"id\":1,\"f\":\"setup\"} within 0 s",
@@ -173,7 +173,7 @@ final class ClientProgramTest {
     void aWrongFirstLineEndsTheRunLongBeforeTheTimeForTheSetUpIsOver() {
         ClientProgram program = program("echo hello; cat > /dev/null");
         assertThatThrownBy(() -> program.setUp(setup(), Duration.ofHours(1)))
-                .hasMessageContaining("printed \"hello\", which is no answer");
+                .hasMessageContaining("printed \"hello\", which is not a valid answer");
     }
 
     @Test
@@ -220,7 +220,7 @@ final class ClientProgramTest {
                             }
                         })
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining("ended 3 times, at last with exit code 3: no route; ");
+                .hasMessageContaining("ended 3 times, most recently with exit code 3: no route; ");
     }
 
     @Test

@@ -148,11 +148,9 @@ final class DescriptionTest {
         assertThat(problems(GOOD + "checks: {queue: [a], Stock: [a], record: [a], mine: b}\n"))
                 .containsExactly(
                         "ordeal.yaml:11: there is already a check named queue: rename yours",
-                        "ordeal.yaml:11: a check is named with small letters, digits and dashes,"
-                                + " not \"Stock\"",
+                        "ordeal.yaml:11: a check name must consist of lowercase letters, digits and dashes, not \"Stock\"",
                         "ordeal.yaml:11: there is already a check named record: rename yours",
-                        "ordeal.yaml:11: checks.mine must be a list of texts, not \"b\": write "
-                                + " stock: [python3, stock.py]");
+                        "ordeal.yaml:11: checks.mine must be a list of strings, not \"b\": write  stock: [python3, stock.py]");
     }
 
     @Test
@@ -178,7 +176,7 @@ final class DescriptionTest {
                 Arguments.of(
                         "name: store",
                         "name: [a]",
-                        "ordeal.yaml:1: name must be a text, not a list"),
+                        "ordeal.yaml:1: name must be a string, not a list"),
                 Arguments.of(
                         "nodes: 3",
                         "NODES: 3",
@@ -190,10 +188,7 @@ final class DescriptionTest {
                 Arguments.of(
                         "nodes: 3",
                         "volumes: 3",
-                        "ordeal.yaml:2: there is no key \"volumes\": correct it or leave it out;"
-                                + " there are name, settings, services, http, ports, attach, compose, nodes, start, environment,"
-                                + " files, stop_signal, stop_grace_period, links, ready, leader, members, chores, database, outside, client_of, client, claims,"
-                                + " lacks, operations, settle, tests, log, checks, docker, inherit, tolerates, invariants"),
+                        "ordeal.yaml:2: there is no key \"volumes\": correct or remove it; the valid keys are name, settings, services, http, ports, attach, compose, nodes, start, environment, files, stop_signal, stop_grace_period, links, ready, leader, members, chores, database, outside, client_of, client, claims, lacks, operations, settle, tests, log, checks, docker, inherit, tolerates, invariants"),
                 Arguments.of(
                         "{client: 8000, peer: 9000}",
                         "{peer: 9000}",
@@ -205,23 +200,23 @@ final class DescriptionTest {
                 Arguments.of(
                         "links: proxy",
                         "links: magic",
-                        "ordeal.yaml:7: links is one of direct, http-proxy, proxy, not \"magic\""),
+                        "ordeal.yaml:7: links must be one of direct, http-proxy, proxy, not \"magic\""),
                 Arguments.of(
                         "\"http://{ip}:{client}/health\"",
                         "udp",
-                        "ordeal.yaml:8: ready is tcp, tcp:PORT with one of the ports [client, peer], an address such as \"http://{ip}:{client}/health\", or a list with a command; not \"udp\""),
+                        "ordeal.yaml:8: ready must be tcp, tcp:PORT with one of the ports [client, peer], a URL such as \"http://{ip}:{client}/health\", or a command as a list; not \"udp\""),
                 Arguments.of(
                         "[python3, client.py]",
                         "python3 client.py",
-                        "ordeal.yaml:9: client must be a list of texts, not \"python3 client.py\": write  client: [python3, client.py]"),
+                        "ordeal.yaml:9: client must be a list of strings, not \"python3 client.py\": write  client: [python3, client.py]"),
                 Arguments.of(
                         "register: linearizable",
                         "register: eventual",
-                        "ordeal.yaml:10: claims.register is one of linearizable, not \"eventual\""),
+                        "ordeal.yaml:10: claims.register must be one of linearizable, not \"eventual\""),
                 Arguments.of(
                         "register: linearizable",
                         "queue: ordered",
-                        "ordeal.yaml:10: claims.queue is one of linearizable, unordered, at-least-once, not \"ordered\""),
+                        "ordeal.yaml:10: claims.queue must be one of linearizable, unordered, at-least-once, not \"ordered\""),
                 Arguments.of(
                         "{register: linearizable}",
                         "register",
@@ -229,7 +224,7 @@ final class DescriptionTest {
                 Arguments.of(
                         "{register: linearizable}",
                         "{}",
-                        "ordeal.yaml:10: claims is empty: say what the system promises of each workload that its client knows, such as  {register: linearizable}"),
+                        "ordeal.yaml:10: claims is empty: state the system's guarantee for each workload that its client supports, such as  {register: linearizable}"),
                 Arguments.of(
                         "client: [python3, client.py]",
                         "client_of: nothing",
@@ -238,15 +233,15 @@ final class DescriptionTest {
                 Arguments.of(
                         "client: [python3, client.py]",
                         "client: [python3, client.py]\nclient_of: etcd",
-                        "ordeal.yaml:9: client_of and client say the same in two ways: leave one of them out"),
+                        "ordeal.yaml:9: client_of and client cannot be combined: remove one of them"),
                 Arguments.of(
                         "peer: 9000",
                         "peer: 8000",
-                        "ordeal.yaml:3: ports has the number 8000 twice: each port of a node has its own"),
+                        "ordeal.yaml:3: ports has the number 8000 twice: each port of a node needs a different number"),
                 Arguments.of(
                         "peer: 9000",
                         "peer: 9000, id: 1",
-                        "ordeal.yaml:3: a port cannot be called id, since {id} stands for something else: rename it"),
+                        "ordeal.yaml:3: a port cannot be called id, since {id} is a built-in placeholder: rename it"),
                 Arguments.of(
                         "conf/a.conf",
                         "../a.conf",
@@ -254,7 +249,7 @@ final class DescriptionTest {
                 Arguments.of(
                         "\"{id}\"]",
                         "{id}]",
-                        "ordeal.yaml:4: start must be a text, not a map: put what has { } in it into quotes"),
+                        "ordeal.yaml:4: start must be a string, not a map: quote values that contain { }"),
                 Arguments.of(
                         "start: [",
                         "starts: [",
@@ -284,7 +279,7 @@ final class DescriptionTest {
     @Test
     void aKeyIsThereOnce() throws IOException {
         assertThat(problems(GOOD + "nodes: 4\n"))
-                .containsExactly("ordeal.yaml:11: \"nodes\" is there twice: leave one of them out");
+                .containsExactly("ordeal.yaml:11: \"nodes\" appears twice: remove one of them");
     }
 
     @Test
@@ -334,25 +329,26 @@ final class DescriptionTest {
         Files.write(file, (GOOD + "# caf\u00e9\n").getBytes(ISO_8859_1));
         assertThatExceptionOfType(InvalidSystemException.class)
                 .isThrownBy(() -> Description.read(file))
-                .withMessage(file + ":11: this line is not text in UTF-8: save the file as such");
+                .withMessage(file + ":11: this line is not valid UTF-8: save the file as UTF-8");
     }
 
     static List<Arguments> noYaml() {
         return List.of(
                 Arguments.of(
                         "name: a\nports:\n\tclient: 1\n",
-                        "ordeal.yaml:3: a tab cannot indent a line in YAML: use spaces"),
+                        "ordeal.yaml:3: YAML does not allow tabs for indentation: use spaces"),
                 Arguments.of(
                         "name: a\nnodes:3\nports: {}\n",
-                        "ordeal.yaml:2: this is not YAML: there is no key with a value here: write  key: value"),
+                        "ordeal.yaml:2: this is not YAML: expected a key and a value: write  key: value"),
                 Arguments.of(
                         "name: a\nclient: [\"a]\nports: {}\n",
-                        "ordeal.yaml:2: this is not YAML: a quote begins here"),
+                        "ordeal.yaml:2: this is not YAML: the quote that begins here"),
                 Arguments.of(
-                        "name: a\n---\nname: b\n", "ordeal.yaml:2: a file has one description"),
+                        "name: a\n---\nname: b\n",
+                        "ordeal.yaml:2: the file must contain a single YAML document"),
                 Arguments.of(
                         "name: a\nports: " + "[".repeat(1500) + "]".repeat(1500),
-                        "ordeal.yaml:2: more than 50 lists and maps are inside each other here"),
+                        "ordeal.yaml:2: more than 50 lists and maps are nested here"),
                 Arguments.of("", "ordeal.yaml:1: the file is empty"),
                 Arguments.of("name: a\nname: b: c\n", "ordeal.yaml:2: this is not YAML: "),
                 Arguments.of("name: [a\nports: 1", "ordeal.yaml:2: this is not YAML: "),
@@ -418,7 +414,7 @@ final class DescriptionTest {
                 Arguments.of(
                         "n2: {",
                         "n3: {",
-                        "ordeal.yaml:6: nodes are called n1, n2, … in this order, and node 2 is called \"n3\": rename it"),
+                        "ordeal.yaml:6: nodes must be named n1, n2, … in this order, but node 2 is called \"n3\": rename it"),
                 Arguments.of(
                         "\"127.0.0.1:8002\"",
                         "nowhere",
@@ -434,11 +430,11 @@ final class DescriptionTest {
                 Arguments.of(
                         "kill:",
                         "murder:",
-                        "ordeal.yaml:7: there is no key \"attach.murder\": correct it or leave it out; there are nodes, kill, stop, start, pause, resume, state, log, cut, open, probe"),
+                        "ordeal.yaml:7: there is no key \"attach.murder\": correct or remove it; the valid keys are nodes, kill, stop, start, pause, resume, state, log, cut, open, probe"),
                 Arguments.of(
                         "ports:",
                         "nodes: 3\nports:",
-                        "ordeal.yaml:2: nodes is for nodes that Ordeal starts, and these it does not: leave it out, or attach and compose"));
+                        "ordeal.yaml:2: nodes cannot be combined with attach or compose, which already define the nodes: remove it"));
     }
 
     @ParameterizedTest

@@ -408,15 +408,15 @@ final class FlowsTest {
                 .hasMessageContainingAll(
                         ":3: http has no placeholder {tokn}",
                         ":5: login has no placeholder {key}",
-                        ":5: a value is kept from",
+                        ":5: a kept value must come from",
                         ":7: ok belongs to a request",
                         ":9: buy has no placeholder {id}",
                         ":9: absent would end",
                         ":11: buy has no placeholder {a}, {b}",
                         ":12: pattern is not a regular",
-                        ":12: value has a meaning",
+                        ":12: value is already a placeholder",
                         "steps.3.htp\": write http",
-                        ":13: operations.buy.steps.3.twice is one of",
+                        ":13: operations.buy.steps.3.twice must be one of",
                         ":14: operations.buy.steps.4 must be a map, not \"GET /\": write  - {http: POST /orders}");
     }
 }

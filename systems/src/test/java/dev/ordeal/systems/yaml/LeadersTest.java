@@ -91,7 +91,7 @@ final class LeadersTest {
         assertThatExceptionOfType(ClusterException.class)
                 .isThrownBy(() -> leaders().read("{\"status\": \"up\"}", TemplateTest.placement()))
                 .withMessage(
-                        "n2 answered the question for the leader with {\"status\": \"up\"}: it must say who leads, such as {\"leader\": \"n2\"}");
+                        "n2 answered the leader query with {\"status\": \"up\"}: it must say who leads, such as {\"leader\": \"n2\"}");
     }
 
     private TestedSystem system(String more) throws IOException {

@@ -85,11 +85,11 @@ final class NamedServicesTest {
                     after: [api]   | after: [apy]             | :6: after: there is no service "apy"
                     ports: [6379]  | after: [worker]          | :4: after: redis would wait for itself
                     ports: [6379]  | ports: [many]            | :4: services.redis.ports must be a whole number
-                    ports: [6379]  | ready: tcp               | :4: ready is tcp, tcp:PORT with one of the ports []
+                    ports: [6379]  | ready: tcp               | :4: ready must be tcp, tcp:PORT with one of the ports []
                     client: 8000   | http: 8000               | :4: no service has a port named client
                     count: 2       | cont: 2                  | :5: there is no key "services.api.cont": write count
                     worker:        | api-2:                   | :6: api-2 would be the name of a node of api
-                    worker:        | My Worker:               | :6: the name of a service is a host name
+                    worker:        | My Worker:               | :6: a service name must be a host name
                     worker:        | clients:                 | :6: another machine is called clients
                     client: [      | start: [                 | :7: start belongs to a service
                     """)

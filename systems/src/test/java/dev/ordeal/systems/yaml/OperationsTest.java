@@ -246,23 +246,23 @@ final class OperationsTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    operations: {a: {http: /orders}}                      | http is a method and a path
+                    operations: {a: {http: /orders}}                      | http must be a method and a path
                     operations: {a: {http: "GET /{sku}"}}                 | a has no placeholder {sku}
                     operations: {a: {http: GET /, body: {id: {value}}}}   | a placeholder needs quotes
                     operations: {a: {http: GET /, ok: 200, fail: 200}}    | the status 200 is listed twice
-                    operations: {a: {http: GET /, fail: [conflict]}}      | fail has statuses such as
+                    operations: {a: {http: GET /, fail: [conflict]}}      | fail must list statuses such as
                     operations: {a: {http: GET /, wieght: 2}}             | write weight
-                    operations: {a: {http: GET /, at: end}}               | no operation belongs to the load
+                    operations: {a: {http: GET /, at: end}}               | no operation runs during the load
                     operations: {a: {http: GET /, service: web}}          | there is no service "web"
-                    operations: {a: {http: GET /, values: {n: 5..1}}}     | n is a range such as
+                    operations: {a: {http: GET /, values: {n: 5..1}}}     | n must be a range such as
                     operations: {a: {weight: 1}}                          | a needs http or sql
                     operations: {a: {sql: select 1}}                      | database is missing
-                    operations: {a: {sql: "select '{key}'"}}              | leave out the quotes
+                    operations: {a: {sql: "select '{key}'"}}              | remove the quotes
                     operations: {a: {sql: [delete from t, COMMIT]}}       | are one transaction
-                    operations: {a: {sql: select 1}, b: {http: GET /}}    | give each operation its service
+                    operations: {a: {sql: select 1}, b: {http: GET /}}    | set service on each of them
                     tests: {last: [audit]}                                | tests.load is missing
                     tests: {load: pytest -q}                              | write  load: [pytest, -q]
-                    tests: {load: [pytest], timeout: 5}                   | is a duration such as
+                    tests: {load: [pytest], timeout: 5}                   | must be a duration such as
                     tests: {load: {a: [x]}, last: {a: [y]}}               | needs a name of its own
                     """)
     void aMistakeIsNamed(String text, String message) {
@@ -275,6 +275,6 @@ final class OperationsTest {
     void aClaimNeedsItsOperations() {
         assertThatThrownBy(() -> system(REGISTER))
                 .hasMessageEndingWith(
-                        ":4: register needs cas under operations; a system without cas says  lacks: [cas]");
+                        ":4: register needs cas under operations; if the system has no cas, add  lacks: [cas]");
     }
 }

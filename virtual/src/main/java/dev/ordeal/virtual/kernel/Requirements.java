@@ -25,14 +25,13 @@ public final class Requirements {
         String system = System.getProperty("os.name") + " on " + System.getProperty("os.arch");
         if (!system.matches("Linux on (amd64|aarch64)")) {
             return Optional.of(
-                    "programs run in virtual time on Linux with a processor of the type x86-64 or arm64, and this is "
-                            + system);
+                    "virtual time needs Linux on x86-64 or arm64, and this is " + system);
         }
         if (Runtime.version().feature() < OLDEST_JAVA) {
             return Optional.of(
                     "the tool needs a JDK 25 or 24 for virtual time, and runs on "
                             + Runtime.version().feature()
-                            + ": install a JDK 25, or set ORDEAL_JAVA_HOME to where it is");
+                            + ": install a JDK 25, or set ORDEAL_JAVA_HOME to its directory");
         }
         String version = System.getProperty("os.version").toLowerCase(Locale.ROOT);
         String[] parts = version.split("\\D", 3);

@@ -50,7 +50,7 @@ public record Shard(int number, int of) {
         Matcher form = FORM.matcher(text);
         if (!form.matches() || (form.group(1) != null && form.group(2) == null)) {
             throw new IllegalArgumentException(
-                    "a shard is like 3/10, or auto/10 or auto, and not '" + text + "'");
+                    "a shard must be written as 3/10, auto/10 or auto, not '" + text + "'");
         }
         String total = form.group(2);
         if (form.group(1) != null) {

@@ -28,7 +28,7 @@ public record ShardedCampaign(int of, List<ShardFile> shards) {
             Path other = shards.putIfAbsent(file.shard().number(), path);
             if (other != null) {
                 throw new IOException(
-                        "shard %s is there twice: %s and %s".formatted(file.shard(), other, path));
+                        "shard %s appears twice: %s and %s".formatted(file.shard(), other, path));
             }
         }
         return campaigns.values().stream()

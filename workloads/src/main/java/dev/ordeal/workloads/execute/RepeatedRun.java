@@ -34,7 +34,7 @@ record RepeatedRun(Scenario scenario, SimulatedJvm.Result first, boolean isInNew
                     Steps.difference(one, other)
                             .map(Steps.Difference::toString)
                             .orElse(
-                                    "two more runs made the same steps, so only what a program reads or prints differs, or it is rare, or comes from an earlier run in the same JVM");
+                                    "two more runs took identical steps, so the difference is rare, is limited to what a program reads or prints, or was caused by an earlier run in the same JVM");
             return Optional.of("the same seed gave another run: " + difference);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -159,8 +159,7 @@ public final class Session {
                         notes.accept(
                                 String.format(
                                         Locale.ROOT,
-                                        "at %.3f s, all threads stand still: attach a debugger to"
-                                                + " localhost:%s",
+                                        "at %.3f s, all threads are suspended: attach a debugger to localhost:%s",
                                         atNanos / 1e9,
                                         port));
         debugging = new SimulatedJvm.Debugging(port, atNanos, waits);

@@ -343,7 +343,7 @@ final class SimulatedJvm implements AutoCloseable {
         List<String> memory = access.stream().filter(each -> each.startsWith("-Xmx")).toList();
         if (exitCode == OUT_OF_MEMORY && !memory.isEmpty()) {
             throw new ClusterException(
-                    "the nodes and clients need more memory than one JVM may take for all of them (%s). If that is no leak, write -Xmx with the memory of one node into the command that starts it, such as -Xmx2g"
+                    "the nodes and clients need more memory than one JVM may use (%s). Unless this is a leak, add the heap size of one node to its start command, such as -Xmx2g"
                             .formatted(String.join(" ", memory)));
         }
         throw new ClusterException(

@@ -68,7 +68,7 @@ final class VirtualRecording {
             return confirmed(run, judged);
         }
         session.notes.accept(
-                "seed %s: this may be late, running again with a longer wait: %s"
+                "seed %s: the missing work may only be late, running again with a longer wait: %s"
                         .formatted(plan.spec().seed(), missing.get()));
         lateWork =
                 List.of(

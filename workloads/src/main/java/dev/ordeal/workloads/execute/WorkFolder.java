@@ -50,7 +50,7 @@ record WorkFolder(Path path, FileChannel lock) implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        throw new ClusterException(MOST + " simulations run on this machine already");
+        throw new ClusterException(MOST + " simulations are already running on this machine");
     }
 
     /// `Aa` and `BB` have the same hash code, and so have all names that are made of them.

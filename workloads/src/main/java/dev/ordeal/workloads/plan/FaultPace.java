@@ -30,7 +30,7 @@ public record FaultPace(double lasting, double apart, boolean inTurn, @Nullable 
         public Chosen {
             if (lasting.isNegative() || lasting.isZero() || gap.isNegative()) {
                 throw new IllegalArgumentException(
-                        "a fault lasts longer than 0, and the gap is not negative");
+                        "a fault must last longer than 0, and the gap must not be negative");
             }
         }
     }

@@ -53,7 +53,7 @@ public record Patience(Duration ofDeclared, Duration ofPrograms) {
     /// Why a run does not wait although its description allows it.
     public static Optional<String> whyNone(RunSpec spec) {
         return Optional.of(
-                        "check programs cannot wait for late work in real time, because an operation of the end may change something: set settle, or use --cluster virtual")
+                        "check programs cannot wait for late work in real time, because an operation with  at: end  may change something: set settle, or use --cluster virtual")
                 .filter(why ->
                         programsMayMissWork(spec)
                                 && of(spec, RunRules.DEFAULT).ofPrograms.isZero());

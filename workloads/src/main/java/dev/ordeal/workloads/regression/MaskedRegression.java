@@ -44,7 +44,7 @@ final class MaskedRegression {
         }
         if (plan.rules().allowedFailures().stream().anyMatch(MaskedRegression::hasSecret)) {
             throw new IllegalArgumentException(
-                    "a text of --allow contains a password or token: shorten it under allowedFailures in the run's plan.json, and replay that plan");
+                    "an --allow pattern contains a password or token: shorten it under allowedFailures in the run's plan.json, and replay that plan");
         }
     }
 

@@ -51,7 +51,9 @@ final class RetestTally {
     /// @param finding null if a recorded run did not repeat it
     void addViolation(BugId bug, @Nullable Confirmed finding) {
         if (finding == null) {
-            doubt = "a try was violated, but not again in a new process: " + bug.title();
+            doubt =
+                    "a try was violated, but that was not reproduced in a new process: "
+                            + bug.title();
         } else if (regression.expectedIn(finding.judged().judgement()).isPresent()) {
             expected = finding;
         } else {
@@ -124,7 +126,7 @@ final class RetestTally {
         }
         if (tries < minTries) {
             return Optional.of(
-                    "the time ended after %s, and it takes %s: give it a longer budget"
+                    "time ran out after %s, but a verdict needs %s: give it a longer budget"
                             .formatted(triesInWords(), minTries));
         }
         List<String> missing =

@@ -167,7 +167,7 @@ record ProgramCheck(CheckProgram program, Path history, Duration patience) imple
     private static String crash(Shell.Exit exit) {
         String rule =
                 exit.code() == 1 && !exit.output().isBlank()
-                        ? "; a violation has nothing on standard error"
+                        ? "; a check that reports a violation must not write to standard error"
                         : "";
         return "crashed: it ended with exit code %s: %.1000s%s"
                 .formatted(exit.code(), cause(exit.errors()), rule);

@@ -85,7 +85,7 @@ public record ReplayComparison(RunDirectory recorded, RunDirectory replayed) {
         }
         List<String> changes = later.get().changesSince(earlier.get());
         return changes.isEmpty()
-                ? "Versions, programs and variables are the same: the plan was changed, or a program depends on something that no seed decides"
+                ? "Versions, programs and variables are the same: the plan was changed, or a program depends on something that the seed does not control"
                 : "What else differs: " + String.join("; ", changes);
     }
 }

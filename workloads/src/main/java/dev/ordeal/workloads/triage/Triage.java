@@ -46,7 +46,7 @@ public final class Triage {
     public record ByChance(ChanceShrinker.Result counts, Optional<Confirmed> smallest) {}
 
     private static final TriageNotes NOT_SHRUNK =
-            new TriageNotes(false, "it needs a shrunk plan, for which --shrink gives the time");
+            new TriageNotes(false, "it needs a shrunk plan, so allow more time with --shrink");
 
     private final Path results;
     private final Cancellation interrupt;
@@ -184,7 +184,7 @@ public final class Triage {
         Executor executor = Executor.of(plan, deadline);
         Outcome first = Try.of(plan, executor).outcome();
         if (first.wasCutBy(Outcome.Cause.CANCELLED)) {
-            throw new CancellationException("the time ended during the first run");
+            throw new CancellationException("time ran out during the first run");
         }
         if (first.cut() != null) {
             throw new ClusterException(first.cut().reason());

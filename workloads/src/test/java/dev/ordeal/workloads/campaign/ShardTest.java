@@ -49,8 +49,8 @@ final class ShardTest {
                     """
                     0/10,    '',                                        there is no shard 0 of 10
                     11/10,   '',                                        there is no shard 11 of 10
-                    3,       '',                                        'like 3/10, or auto/10'
-                    three,   '',                                        'like 3/10, or auto/10'
+                    3,       '',                                        'written as 3/10, auto/10'
+                    three,   '',                                        'written as 3/10, auto/10'
                     auto,    '',                                        no environment variable says which shard
                     auto,    'JOB_COMPLETION_INDEX=2',                  no environment variable says how many
                     auto/2,  'JOB_COMPLETION_INDEX=2',                  there is no shard 3 of 2

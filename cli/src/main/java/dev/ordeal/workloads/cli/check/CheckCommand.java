@@ -37,8 +37,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "check",
-        description =
-                {"Checks recorded histories of any system, or checks an earlier run again.", "It prints a report for one input, and a table for several."},
+        description = {
+            "Checks recorded histories of any system, or checks an earlier run again.",
+            "It prints a report for one input, and a table for several."
+        },
         exitCodeListHeading =
                 "%nExit codes (with several inputs, the first that applies to any of them):%n",
         exitCodeList = {
@@ -92,8 +94,7 @@ public final class CheckCommand extends OrdealCommand {
 
     @Option(
             names = "--json",
-            description =
-                    "Print only JSON on standard output, one line per input.")
+            description = "Print only JSON on standard output, one line per input.")
     private boolean json;
 
     @Option(
@@ -157,7 +158,7 @@ public final class CheckCommand extends OrdealCommand {
         }
         if (isDivided() && (html != null || graph != null)) {
             throw new WrongArgument(
-                    "--html and --graph are not for --shard and --master: judge the inputs of interest again");
+                    "--html and --graph cannot be combined with --shard or --master: check the inputs of interest separately");
         }
         Optional<Integer> elsewhere = master.answerElsewhere();
         return elsewhere.isPresent() ? elsewhere.get() : answer(check.orElse(""), out(), err());

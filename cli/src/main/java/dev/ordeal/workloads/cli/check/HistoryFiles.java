@@ -112,8 +112,7 @@ final class HistoryFiles implements Serializable {
             names = "--ignore",
             paramLabel = "NAMES",
             split = ",",
-            description =
-                    "Skip operations that are unrelated to the model, such as crash,sleep.")
+            description = "Skip operations that are unrelated to the model, such as crash,sleep.")
     private List<String> ignored = List.of();
 
     @Option(

@@ -109,7 +109,8 @@ final class PromiseOptions {
         boolean transactions = name != null && TRANSACTIONS.contains(name);
         if (consistency != null && transactions == OBJECT_LEVELS.contains(consistency)) {
             throw transactions
-                    ? new WrongArgument("--consistency %s is not for transactions", consistency)
+                    ? new WrongArgument(
+                            "--consistency %s does not apply to transactions", consistency)
                     : new WrongArgument(
                             "--consistency %s is for transactions: --model list-append or --model rw-register; for other models there are %s",
                             consistency, String.join(", ", OBJECT_LEVELS));
@@ -127,7 +128,7 @@ final class PromiseOptions {
                             : !initial.startsWith("{");
             WrongArgument.when(
                     !fits,
-                    "--initial is one value for all keys (for list-append a list), or JSON with that of each: {\"x\": 0}");
+                    "--initial must be one value for all keys (a list for list-append), or a JSON object with a value for each key: {\"x\": 0}");
         }
         if (name == null) {
             return Optional.empty();

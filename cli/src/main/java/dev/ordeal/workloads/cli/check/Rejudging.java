@@ -102,7 +102,7 @@ public record Rejudging(int judged, int left, List<Difference> differences) {
             Bounds bounds = input.beside(Bounds.defaults());
             return differences(name, before, new Judge().judge(JudgedRun.record(run), bounds));
         } catch (RuntimeException | OutOfMemoryError e) {
-            String text = "the run was judged, and is unusable";
+            String text = "the run has a verdict, but can no longer be read";
             return List.of(new Difference(name, text, List.of("now: " + Failure.inOneLine(e))));
         }
     }

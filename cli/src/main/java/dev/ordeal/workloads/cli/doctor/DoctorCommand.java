@@ -10,8 +10,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "doctor",
-        description =
-                "Reports what works on this machine, and how to install what is missing.",
+        description = "Reports what works on this machine, and how to install what is missing.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:Ordeal can run here, even if optional tools are missing",

@@ -21,8 +21,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "systems",
-        description =
-                "Lists the built-in systems, with their guarantees, versions and modes.")
+        description = "Lists the built-in systems, with their guarantees, versions and modes.")
 public final class SystemsCommand extends OrdealCommand {
     @Parameters(
             paramLabel = "NAME",

@@ -9,8 +9,10 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "classpath",
-        description =
-                {"Prints the class path for compiling plugins.", "A plugin adds your own systems, workloads, faults or checks. Load it with --plugins."})
+        description = {
+            "Prints the class path for compiling plugins.",
+            "A plugin adds your own systems, workloads, faults or checks. Load it with --plugins."
+        })
 public final class ClassPathCommand extends OrdealCommand {
     @Override
     public Integer call() {

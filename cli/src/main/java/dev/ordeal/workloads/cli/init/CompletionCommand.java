@@ -7,8 +7,10 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "completion",
-        description =
-                {"Prints a completion script for bash and zsh.", "To load it: source <(ordeal completion)"})
+        description = {
+            "Prints a completion script for bash and zsh.",
+            "To load it: source <(ordeal completion)"
+        })
 public final class CompletionCommand extends OrdealCommand {
     /// How picocli completes the value of an option with this label.
     private static final String ONE = "compReplyArray \"${%s_option_args[@]}\"";

@@ -20,8 +20,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "init",
-        description =
-                {"Creates an ordeal.yaml for your system, from a template or a compose file.", "The template comes with a client program."},
+        description = {
+            "Creates an ordeal.yaml for your system, from a template or a compose file.",
+            "The template comes with a client program."
+        },
         footer = {
             "",
             "To try an example first: ordeal init --example",
@@ -112,7 +114,7 @@ public final class InitCommand extends OrdealCommand {
 
     private void write(Map<Path, String> files) throws IOException {
         String exists =
-                "%s exists, and init overwrites no file: remove it, or name another directory";
+                "%s exists, and init never overwrites files: remove it, or name another directory";
         files.keySet().forEach(file -> WrongArgument.when(Files.exists(file), exists, file));
         Files.createDirectories(folder);
         for (Map.Entry<Path, String> file : files.entrySet()) {
@@ -129,7 +131,7 @@ public final class InitCommand extends OrdealCommand {
             case "node" -> "node, client.js";
             case "go" -> "go, run, client.go";
             default -> {
-                String all = "--client is one of python, java, node, go, not \"%s\"";
+                String all = "--client must be one of python, java, node, go, not \"%s\"";
                 throw new WrongArgument(all, language);
             }
         };

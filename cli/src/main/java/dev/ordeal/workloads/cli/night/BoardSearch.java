@@ -41,8 +41,7 @@ final class BoardSearch {
         long skipped = wanted - turn.finishedRuns();
         if (skipped > 0) {
             turn.warn(
-                    "the budget was over before %,d of %,d bugs were searched for",
-                    skipped, wanted);
+                    "the budget ran out before %,d of %,d bugs were searched for", skipped, wanted);
         }
         while (turn.finishedRuns() < wanted) {
             turn.count(ExitCode.UNDECIDED);

@@ -108,7 +108,7 @@ record Campaign(
                     || (kind == Kind.EXPLORE && ExploreCommand.OF_EXTENT.contains("--" + option))
                     || (kind == Kind.RUN && RunCommand.OF_SEEDS.contains("--" + option))) {
                 throw new WrongArgument(
-                        "the campaign \"%s\" has the key %s, which is no option of ordeal %s for a suite",
+                        "the campaign \"%s\" has the key %s, which is not an option of ordeal %s that a suite can set",
                         name, option, kind.command());
             }
         }
@@ -117,7 +117,7 @@ record Campaign(
     private void requirePlans() {
         for (String subject : subjects) {
             List<Path> plans = Plans.in(Path.of(subject));
-            String problem = "the directory %s has no plan, which is a file that ends in .json";
+            String problem = "the directory %s has no plan (no .json file)";
             WrongArgument.when(plans.isEmpty(), problem, subject);
             plans.forEach(RegressionFile::read);
         }

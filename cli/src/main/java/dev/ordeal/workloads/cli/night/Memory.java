@@ -45,7 +45,7 @@ record Memory(Signatures signatures, List<Seen> seen, List<String> notes) {
                 seen.add(seen(it, State.GONE, 0, suite));
             } else {
                 String missing = "%s: %s (%s)".formatted(it.campaign(), id, it.signature().title());
-                notes.add(missing + " did not show, which does not prove yet that it is gone");
+                notes.add(missing + " did not recur, which does not yet prove that it is gone");
             }
         }
         seen.sort(Comparator.comparing(Seen::state).thenComparing(Seen::runs, reverseOrder()));

@@ -64,7 +64,10 @@ public final class NightlyCommand extends OrdealCommand {
     /// GitHub shows at most ten annotations of a kind for each step.
     private static final int MAX_ANNOTATIONS = 10;
 
-    @Parameters(paramLabel = "SUITE", arity = "0..1", description = "The YAML file that lists the campaigns.")
+    @Parameters(
+            paramLabel = "SUITE",
+            arity = "0..1",
+            description = "The YAML file that lists the campaigns.")
     private @Nullable Path file;
 
     @Option(
@@ -164,7 +167,7 @@ public final class NightlyCommand extends OrdealCommand {
         String name = begun.night().night();
         long done = begun.done().values().stream().mapToLong(Long::longValue).sum();
         String goesOn =
-                String.format(Locale.ROOT, " was interrupted, and goes on after %,d runs", done);
+                String.format(Locale.ROOT, " was interrupted, and resumes after %,d runs", done);
         out().println("night " + name + (begun.done().isEmpty() ? "" : goesOn));
         NightRun run = new NightRun(suite, results.folder(), out(), begun, Nights.firstSeed(name));
         List<String> notes = judged.differences().stream().map(Object::toString).toList();

@@ -64,7 +64,7 @@ record RevisionProgram(
         return new Tested(
                 Result.UNTESTABLE,
                 retested.isVerdict()
-                        ? "the retest could not tell, or met another violation"
+                        ? "the retest was inconclusive, or found a different violation"
                         : retested.problem());
     }
 

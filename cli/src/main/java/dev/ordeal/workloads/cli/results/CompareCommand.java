@@ -51,7 +51,7 @@ final class CompareCommand extends OrdealCommand {
         out().println("A: " + Printable.line(a.verdict() + ": " + a.sentence()));
         out().println("B: " + Printable.line(b.verdict() + ": " + b.sentence()));
         if (a.figures() == null || b.figures() == null) {
-            out().println("note: a run without figures gets them from ordeal check RUN");
+            out().println("note: to compute the missing statistics of a run, use ordeal check RUN");
         }
         return 0;
     }

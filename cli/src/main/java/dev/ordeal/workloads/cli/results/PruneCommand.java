@@ -31,10 +31,7 @@ final class PruneCommand extends OrdealCommand {
             description = "Keep only runs that began in the last N days.")
     private int days = (int) Retention.ALL.age().toDays();
 
-    @Option(
-            names = "--size",
-            paramLabel = "GB",
-            description = "Keep at most this many gigabytes.")
+    @Option(names = "--size", paramLabel = "GB", description = "Keep at most this many gigabytes.")
     private double gigabytes = Double.MAX_VALUE;
 
     @Option(names = "--violated", description = "Also delete runs with a violation.")

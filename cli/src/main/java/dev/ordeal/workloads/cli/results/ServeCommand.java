@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "serve",
         description = {
-            "Serves the results directory on http://127.0.0.1.", "The server is read-only and accepts only local connections, for example from an SSH tunnel.",
+            "Serves the results directory on http://127.0.0.1.",
+            "The server is read-only and accepts only local connections, for example from an SSH tunnel.",
             "On your own machine you can open results/index.html without it."
         })
 public final class ServeCommand extends OrdealCommand {

@@ -31,8 +31,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "timing",
-        description =
-                {"Prints the timeline of a run, with a column for each node.", "It shows roles, terms, votes, starts and faults. Given several runs, it also lists their verdicts."},
+        description = {
+            "Prints the timeline of a run, with a column for each node.",
+            "It shows roles, terms, votes, starts and faults. Given several runs, it also lists their verdicts."
+        },
         footer = {
             "",
             "The report.html of the run shows the same timeline as a picture, which you can zoom and search.",

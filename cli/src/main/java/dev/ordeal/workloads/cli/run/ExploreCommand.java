@@ -34,8 +34,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "explore",
-        description =
-                {"Searches for bugs in a deterministic simulation, then shrinks and explains them.", "It makes many short runs (tries) in virtual time. It chooses their faults, load and settings itself, guided by what earlier tries covered."},
+        description = {
+            "Searches for bugs in a deterministic simulation, then shrinks and explains them.",
+            "It makes many short runs (tries) in virtual time. It chooses their faults, load and settings itself, guided by what earlier tries covered."
+        },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:valid",
@@ -67,7 +69,8 @@ public final class ExploreCommand extends OrdealCommand {
     @Parameters(
             paramLabel = "WORKLOAD",
             completionCandidates = Choices.Workloads.class,
-            description = "The workload, such as register or operations. ordeal run --help lists them.")
+            description =
+                    "The workload, such as register or operations. ordeal run --help lists them.")
     private String workload;
 
     @Option(
@@ -138,7 +141,7 @@ public final class ExploreCommand extends OrdealCommand {
         knownIds.forEach(id ->
                 WrongArgument.when(
                         !id.matches("[0-9a-f]{10}"),
-                        "--known: the id of a bug has ten hexadecimal digits, unlike \"%s\"",
+                        "--known: a bug id must be ten hexadecimal digits, not \"%s\"",
                         id));
         long chosen = seed == null ? new SecureRandom().nextInt(1_000_000_000) : seed;
         // Shards share nothing, so each is a search with a seed of its own.
@@ -170,7 +173,7 @@ public final class ExploreCommand extends OrdealCommand {
         }
         SearchText.print(summary, messages);
         messages.printf(
-                "to go on: %s --seed %s --resume%n",
+                "to resume: %s --seed %s --resume%n",
                 Program.command(typed(Set.of("--seed", "--resume", "--tries"))), chosen);
         shard.write(
                 "explore",

@@ -38,7 +38,8 @@ public final class KeepCommand extends OrdealCommand {
             index = "0",
             paramLabel = "RUN",
             converter = RunPath.class,
-            description = "A run with a violation: its directory, such as results/latest, or its name.")
+            description =
+                    "A run with a violation: its directory, such as results/latest, or its name.")
     private Path run;
 
     @Parameters(

@@ -22,8 +22,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "merge",
-        description =
-                {"Combines the results of parallel jobs that ran with --shard.", "It prints what a single process would have printed. Seeds with a violation are simulated again, to record them."},
+        description = {
+            "Combines the results of parallel jobs that ran with --shard.",
+            "It prints what a single process would have printed. Seeds with a violation are simulated again, to record them."
+        },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all results are valid",
@@ -92,7 +94,8 @@ public final class MergeCommand extends OrdealCommand {
         String name = shards.getFirst().command();
         Supplier<Object> command = CommandSource.found().get(name);
         if (command == null || !(command.get() instanceof MergedShards merged)) {
-            throw new WrongArgument("these are results of %s, which this ordeal has not", name);
+            throw new WrongArgument(
+                    "these are results of %s, a command that this build of Ordeal lacks", name);
         }
         return merged.merge(shards, results.folder(), out());
     }

@@ -25,7 +25,7 @@ record RealShrinking(Scenario given, Path results, int maxRuns, Duration time, P
     /// @param bug that of the recorded run; null if there is only its plan
     int carryOut(@Nullable BugId bug) {
         out.printf(
-                "a run on a %s cluster repeats only by chance, so each smaller one is tried several times, for at most %s in all%n",
+                "a run on a %s cluster is not deterministic, so each smaller one is tried several times, for at most %s in total%n",
                 given.spec().cluster().word(), length(time.toNanos()));
         String what = " the search: the smallest run so far follows";
         BestPlan best = new BestPlan(results, out);

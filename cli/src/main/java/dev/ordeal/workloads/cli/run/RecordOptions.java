@@ -55,8 +55,7 @@ final class RecordOptions {
 
     @Option(
             names = "--keep",
-            description =
-                    "Keep the nodes' data after a valid run. By default it is deleted.")
+            description = "Keep the nodes' data after a valid run. By default it is deleted.")
     private boolean keep;
 
     @Option(

@@ -70,8 +70,7 @@ public final class ReplayCommand extends OrdealCommand {
     private static final long BEFORE_NANOS = 1_000;
 
     private static final String ANOTHER_RUN =
-            "For a debugger, all nodes are Java programs in one JVM. The plan stays, but the history is"
-                    + " another one. To debug the very run that you read, find it with --cluster one-jvm.";
+            "For debugging, all nodes run as Java programs in one JVM. The plan is the same, but the history will differ. To debug the exact run of a report, find the violation with --cluster one-jvm.";
 
     @Parameters(
             index = "0",
@@ -123,7 +122,7 @@ public final class ReplayCommand extends OrdealCommand {
                 exec == null
                         ? !command.isEmpty()
                         : command.isEmpty() || at == null || debug != null,
-                "a command on a node is written as  RUN --at 2.1s --exec NODE -- COMMAND, without --debug");
+                "to run a command on a node, write  RUN --at 2.1s --exec NODE -- COMMAND, without --debug");
         Scenario recorded = Plans.given(plan, record.plugins);
         ClusterKind kind = recorded.spec().cluster();
         if (cluster != null) {
@@ -207,17 +206,17 @@ public final class ReplayCommand extends OrdealCommand {
                                         .map(TestedSystem::inVirtualTime)
                                         .orElse(null)
                                 instanceof FromImages,
-                "a compose file has other nodes in virtual time than on an engine, so a plan stays on its cluster: use ordeal run");
+                "a compose file has different nodes in virtual time and in Docker, so a plan cannot move between them: use ordeal run");
         return WrongArgument.ifRefused(() -> recorded.on(kind));
     }
 
     private static String comparison(Scenario recorded, Scenario replayed, ReplayComparison runs) {
         ClusterKind kind = replayed.spec().cluster();
         if (kind != ClusterKind.SIM && !kind.isVirtual()) {
-            return "on real nodes a replay has the plan of the recorded run, and another history";
+            return "on real nodes, a replay follows the recorded plan but produces a different history";
         }
         if (kind != recorded.spec().cluster() || replayed.disk() != recorded.disk()) {
-            return "with another cluster or disk a replay has the plan of the recorded run, and is not compared with it";
+            return "with a different cluster or disk, a replay follows the recorded plan but is not compared with the recorded run";
         }
         return runs.sentence();
     }
@@ -229,7 +228,7 @@ public final class ReplayCommand extends OrdealCommand {
         }
         if (!typed.matches("#\\d{1,9}")) {
             throw new WrongArgument(
-                    "--at is a time, such as 1.719s, or an operation, such as '#149', not \"%s\"",
+                    "--at must be a time, such as 1.719s, or an operation, such as '#149', not \"%s\"",
                     typed);
         }
         Path history = Plans.file(plan).resolveSibling("history.jsonl");
@@ -266,7 +265,7 @@ public final class ReplayCommand extends OrdealCommand {
                 messages.println("not repeated: " + what + ": " + why.get());
             } else if (strike.fault().aimsAtTheLeader() && strike.course() != null) {
                 messages.printf(
-                        "strike %s, %s, hits the leader at that time, which may be another node than in the recorded run%n",
+                        "strike %s, %s, hits the leader at that time, which may be a different node than in the recorded run%n",
                         strike.id(), strike.fault().text());
                 strikes.add(strike.open());
             } else {

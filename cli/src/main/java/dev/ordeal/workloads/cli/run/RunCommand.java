@@ -185,9 +185,7 @@ public final class RunCommand extends OrdealCommand {
                     "Run once for each seed: sequentially, or on all cores in virtual time. Prints a table of the runs, and exits with the worst exit code. Each kind of fault must take effect in at least one run. --json prints one line per run, and one for the runs that never started.")
     private @Nullable Seeds seeds;
 
-    @Option(
-            names = "--keep-going",
-            description = "With --seeds: continue after a violation.")
+    @Option(names = "--keep-going", description = "With --seeds: continue after a violation.")
     private boolean keepGoing;
 
     @Mixin private ShardOption shard;
@@ -347,7 +345,7 @@ public final class RunCommand extends OrdealCommand {
             return FaultPace.of(durations.getFirst(), durations.getLast());
         } catch (IllegalArgumentException | TypeConversionException e) {
             throw new WrongArgument(
-                    "--pace is one duration or two, such as 5s or 10s,2s, not \"%s\": %s",
+                    "--pace must be one or two durations, such as 5s or 10s,2s, not \"%s\": %s",
                     pace, e.getMessage());
         }
     }

@@ -102,10 +102,10 @@ final class SearchText {
         String whenFlat =
                 isApplication
                         ? "more time would try other combinations, and longer faults"
-                        : "more time would mostly vary what was seen; settings and chores lead elsewhere";
+                        : "more time would mostly repeat what was covered; add settings or chores to reach new states";
         String advice = 50 * late > total ? "more time would show more" : whenFlat;
         out.printf(
-                "Behaviours: %s %s, of which %s came in the second half: %s%n",
+                "Behaviours: %s %s, of which %s were found in the second half: %s%n",
                 bars, total, late, advice);
     }
 

@@ -179,7 +179,7 @@ final class SeveralRuns implements Search.Listener<Run> {
         if (interrupted) {
             rest = new Rest(ExitCode.UNDECIDED, "interrupted");
         } else if (code == ExitCode.VIOLATED && !keepGoing) {
-            rest = new Rest(code, "a run is violated, and there is no --keep-going");
+            rest = new Rest(code, "a run is violated, and --keep-going is not set");
         } else if (failuresInARow == Search.MAX_FAILURES) {
             rest = new Rest(code, "the last %s runs failed".formatted(failuresInARow));
         }

@@ -42,7 +42,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "shrink",
         description = {
-            "Reduces a run with a violation to a small run with the same kind of violation.", "With --cluster sim, it removes faults, operations, nodes and even disturbances of single messages.",
+            "Reduces a run with a violation to a small run with the same kind of violation.",
+            "With --cluster sim, it removes faults, operations, nodes and even disturbances of single messages.",
             "A run on --cluster virtual or one-jvm is shrunk on the same cluster. Each try takes seconds, so allow a few minutes.",
             "A run on real nodes is not deterministic, so it is retried many times with less time and fewer faults, keys and clients. The last line says how often the small run reproduced the violation.",
             "It prints step by step what happens in the smallest run, and records that run with its plan."
@@ -101,8 +102,7 @@ public final class ShrinkCommand extends OrdealCommand {
             names = "--bug",
             paramLabel = "ID",
             completionCandidates = Choices.PlantedBugs.class,
-            description =
-                    "With --seed: the bug to plant in every node. An unknown ID lists them.")
+            description = "With --seed: the bug to plant in every node. An unknown ID lists them.")
     private @Nullable String bug;
 
     @Option(
@@ -244,7 +244,8 @@ public final class ShrinkCommand extends OrdealCommand {
                         .confirm(shrunk.violation())
                         .orElse(null);
         if (confirmed == null) {
-            out().println("the smallest run was violated, but not again in a new process");
+            out().println(
+                            "the smallest run was violated, but that was not reproduced in a new process");
             return ExitCode.UNDECIDED.number();
         }
         String replay = Program.command("replay", confirmed.directory().plan());

@@ -64,19 +64,32 @@ final class SpaceOptions {
     @Option(
             names = "--pace",
             paramLabel = "DURATION[,GAP]",
-            description = "How long faults last, and the gap between randomly timed faults. Default: chosen for each try.")
+            description =
+                    "How long faults last, and the gap between randomly timed faults. Default: chosen for each try.")
     private String pace = "";
 
-    @Option(names = "--nodes", paramLabel = "N", description = "The number of nodes. Default: chosen for each try.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "The number of nodes. Default: chosen for each try.")
     private @Nullable Integer nodes;
 
-    @Option(names = "--clients", paramLabel = "N", description = "The number of clients. Default: chosen for each try.")
+    @Option(
+            names = "--clients",
+            paramLabel = "N",
+            description = "The number of clients. Default: chosen for each try.")
     private @Nullable Integer clients;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Operations started per second. Default: chosen for each try.")
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "Operations started per second. Default: chosen for each try.")
     private @Nullable Double rate;
 
-    @Option(names = "--keys", paramLabel = "N", description = "The number of keys. Default: chosen for each try.")
+    @Option(
+            names = "--keys",
+            paramLabel = "N",
+            description = "The number of keys. Default: chosen for each try.")
     private @Nullable Integer keys;
 
     @Option(

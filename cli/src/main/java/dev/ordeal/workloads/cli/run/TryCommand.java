@@ -35,8 +35,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "try",
-        description =
-                {"Sends each operation of an ordeal.yaml once, to help you debug the file.", "It starts the system, injects no faults, and shows the requests, responses and kept values."},
+        description = {
+            "Sends each operation of an ordeal.yaml once, to help you debug the file.",
+            "It starts the system, injects no faults, and shows the requests, responses and kept values."
+        },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every operation succeeded or was refused",

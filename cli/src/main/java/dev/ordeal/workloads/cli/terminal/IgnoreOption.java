@@ -8,8 +8,7 @@ public final class IgnoreOption {
             names = "--ignore",
             paramLabel = "CHECK[,CHECK]",
             split = ",",
-            description =
-                    "Skip these checks, separated by commas.")
+            description = "Skip these checks, separated by commas.")
     private List<String> checks = List.of();
 
     public List<String> checks(List<String> possible) {

@@ -76,9 +76,9 @@ public final class PluginsOption {
                     .getErr()
                     .println(
                             Printable.line(
-                                    "the run had the plugins "
+                                    "the run used the plugins "
                                             + paths
-                                            + ", which are gone or are those of another user or machine: name them with --plugins"));
+                                            + ", which are missing or belong to another user or machine: name them with --plugins"));
             return;
         }
         try {

@@ -184,7 +184,7 @@ final class CheckCommandTest {
         assertThat(check("@a", "--model", "register")).isEqualTo(254);
         assertThat(out.toString()).endsWith("1 valid, 0 violated, 0 undecided, 1 not judged\n");
         assertThat(err.toString())
-                .contains("/history.edn.xz: is packed with xz, which is not read")
+                .contains("/history.edn.xz: is packed with xz, which is not supported")
                 .contains("recognized: all.zip\n");
     }
 
@@ -214,7 +214,7 @@ final class CheckCommandTest {
                 "missing            | there is no such file or directory",
                 "nothing/           | holds neither a run (a directory with spec.json) nor a history",
                 "empty              | has no operations: there is nothing to judge",
-                "binary             | is binary and no history: unpack it if it is compressed",
+                "binary             | is binary, not a history: unpack it if it is compressed",
                 "prose              | line 1: looks like no known format: name it with --format",
                 "twice              | line 2: process 0 invokes read while its read",
                 "longest            | line 1: a value is longer than 20,000,000 characters",

@@ -99,7 +99,7 @@ final class ExamplesIT {
                 "python3, server.py | false     | 255 | n1 ended while starting: exit code 1",
                 "python3, server.py | not-there | 255 | there is no program \"not-there\" on the PATH or in ",
                 "python3, client.py | not-there | 255 | there is no program \"not-there\" on the PATH or in ",
-                "python3, client.py | echo, hi  | 255 | printed \"hi\", which is no answer",
+                "python3, client.py | echo, hi  | 255 | printed \"hi\", which is not a valid answer",
                 "python3, client.py | \"false\" | 255 | ended with exit code 1 before it answered",
             })
     void reportsAnErrorInOneLineAndLeavesNoProcess(
@@ -153,9 +153,9 @@ final class ExamplesIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "number < 30                 | print('oops', flush=True) | printed \"oops\", which is no answer",
-                "number < 3                  | sys.exit(3)               | ended 3 times, at last with exit code 3",
-                "operation['f'] == 'setup'   | pass                      | answers no more, although it was started anew",
+                "number < 30                 | print('oops', flush=True) | printed \"oops\", which is not a valid answer",
+                "number < 3                  | sys.exit(3)               | ended 3 times, most recently with exit code 3",
+                "operation['f'] == 'setup'   | pass                      | has stopped answering, even after a restart",
             })
     void brokenClientIsNoViolation(String answers, String then, String said) throws IOException {
         needs("python3");

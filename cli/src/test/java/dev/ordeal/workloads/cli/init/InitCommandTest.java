@@ -56,7 +56,7 @@ final class InitCommandTest {
         assertThat(init(folder.toString())).isEqualTo(254);
         assertThat(err.toString())
                 .isEqualTo(
-                        "ordeal: %s exists, and init overwrites no file: remove it, or name another directory (see 'ordeal init --help')\n"
+                        "ordeal: %s exists, and init never overwrites files: remove it, or name another directory (see 'ordeal init --help')\n"
                                 .formatted(mine));
         assertThat(mine).hasContent("mine");
         assertThat(folder.resolve("ordeal.yaml")).doesNotExist();
@@ -65,7 +65,7 @@ final class InitCommandTest {
     @Test
     void rejectsAnUnknownLanguage() {
         assertThat(init("--client", "cobol", folder.toString())).isEqualTo(254);
-        assertThat(err.toString()).contains("--client is one of python, java, node, go, not");
+        assertThat(err.toString()).contains("--client must be one of python, java, node, go, not");
     }
 
     @Test

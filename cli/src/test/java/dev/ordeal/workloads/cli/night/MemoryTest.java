@@ -109,7 +109,7 @@ final class MemoryTest {
         assertThat(after(before).notes())
                 .singleElement()
                 .asString()
-                .endsWith("(commit: rare) did not show, which does not prove yet that it is gone");
+                .endsWith("(commit: rare) did not recur, which does not yet prove that it is gone");
     }
 
     @Test

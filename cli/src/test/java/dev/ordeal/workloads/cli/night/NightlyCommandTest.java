@@ -175,7 +175,7 @@ final class NightlyCommandTest {
                 "budget: soon | suite.yaml:1: budget: 'soon' is not a duration",
                 "name: x | suite.yaml:1: campaigns is missing: add  campaigns: {",
                 "campaigns: {a: {weight: 2}} | the campaign \"a\" must have one of the keys sim,",
-                "campaigns: {a: {run: register, seeds: 1..9}} | has the key seeds, which is no option",
+                "campaigns: {a: {run: register, seeds: 1..9}} | has the key seeds, which is not an option",
                 "campaigns: {a: {sim: register}} | this ordeal has no command sim",
                 "campaigns: {} | suite.yaml:1: there is no campaign",
                 "campaigns: {a: {run: register, system: primary-backup, faults: network:reorder}} | the process cluster cannot inject",

@@ -77,7 +77,7 @@ final class SeveralRunsTest {
     void endsAtTheFirstViolationUnlessItKeepsGoing() throws IOException {
         assertThat(ordeal(STALE)).as(out + "\n" + err).isOne();
         assertThat(out.toString())
-                .contains("2 not run: a run is violated, and there is no --keep-going");
+                .contains("2 not run: a run is violated, and --keep-going is not set");
         assertThat(last())
                 .isEqualTo("VIOLATED: 0 valid, 1 violated, 1 undecided, 0 failed, 2 not run");
         String repeat = line("ordeal run .* --seed 9");

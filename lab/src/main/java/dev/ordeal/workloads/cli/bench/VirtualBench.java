@@ -42,7 +42,8 @@ final class VirtualBench implements Callable<Integer> {
     @Option(
             names = "--runs",
             paramLabel = "N",
-            description = "The number of runs for each row except the first. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "The number of runs for each row except the first. Default: ${DEFAULT-VALUE}.")
     private int runs = 30;
 
     @Option(names = "--markdown", description = "Print the table as Markdown.")

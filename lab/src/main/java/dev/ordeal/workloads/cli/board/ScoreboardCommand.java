@@ -47,7 +47,8 @@ import picocli.CommandLine.Spec;
         name = "planted-bugs",
         aliases = "scoreboard",
         description = {
-            "Searches for each planted bug until it is found or --budget runs out.", "It also tests the correct service and its slow variants for that time, and must find no violation.",
+            "Searches for each planted bug until it is found or --budget runs out.",
+            "It also tests the correct service and its slow variants for that time, and must find no violation.",
             "It prints the results as a table, and saves them with more details as JSON."
         },
         mixinStandardHelpOptions = true,

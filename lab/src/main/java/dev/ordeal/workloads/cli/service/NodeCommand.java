@@ -8,8 +8,10 @@ import picocli.CommandLine.Unmatched;
 /// `./ordeal node`: runs one node of our own service. It passes all arguments to the node.
 @Command(
         name = "node",
-        description =
-                {"Runs one node of our own service until it is stopped.", "ordeal node --help lists its flags."})
+        description = {
+            "Runs one node of our own service until it is stopped.",
+            "ordeal node --help lists its flags."
+        })
 public final class NodeCommand implements Runnable {
     @Unmatched private List<String> arguments = new ArrayList<>();
 

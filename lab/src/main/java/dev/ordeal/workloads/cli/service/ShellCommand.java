@@ -36,8 +36,10 @@ import picocli.CommandLine.Spec;
 /// `./ordeal shell`: controls a cluster interactively.
 @Command(
         name = "shell",
-        description =
-                {"Opens a shell that controls a cluster of our own service.", "You can start it, write and read, and isolate or crash nodes. Type help to list its commands."},
+        description = {
+            "Opens a shell that controls a cluster of our own service.",
+            "You can start it, write and read, and isolate or crash nodes. Type help to list its commands."
+        },
         mixinStandardHelpOptions = true,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",

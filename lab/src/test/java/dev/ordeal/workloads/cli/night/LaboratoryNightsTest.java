@@ -115,7 +115,7 @@ final class LaboratoryNightsTest {
                 "campaigns: {a: {sim: registre}} | there is no workload \"registre\"",
                 "campaigns: {a: {sim: queue}} | ordeal-raft cannot run queue",
                 "campaigns: {a: {sim: register, time: 5}} | '5' is not a duration",
-                "campaigns: {a: {sim: register, bgu: x}} | has the key bgu, which is no option",
+                "campaigns: {a: {sim: register, bgu: x}} | has the key bgu, which is not an option",
                 "campaigns: {a: {scoreboard: sim, bugs: nosuch}} | there is no bug",
                 "campaigns: {a: {board: nosuch}} | there is no row",
             })

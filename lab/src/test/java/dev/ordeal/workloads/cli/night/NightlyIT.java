@@ -93,7 +93,7 @@ final class NightlyIT {
         assertThat(Night.read(killed, DATE)).isEmpty();
 
         assertThat(ordeal(night(suite, killed))).isEqualTo(1);
-        assertThat(out.toString()).contains("was interrupted, and goes on after");
+        assertThat(out.toString()).contains("was interrupted, and resumes after");
         Path whole = folder.resolve("whole");
         assertThat(ordeal(night(suite, whole))).isEqualTo(1);
         assertThat(counts(killed)).isEqualTo(counts(whole)).contains("runs=" + RUNS);

@@ -121,7 +121,7 @@ final class JvmRunIT {
         nodes.dispose();
 
         assertThat(replay.get()).as("%s%s", out, err).isZero();
-        assertThat(out.toString()).contains("all threads stand still: attach a debugger to");
+        assertThat(out.toString()).contains("all threads are suspended: attach a debugger to");
         assertThat(history()).isEqualTo(first);
     }
 
@@ -279,7 +279,7 @@ final class JvmRunIT {
         assertThat(run("--time", "1s")).isEqualTo(255);
 
         assertThat(err.toString())
-                .contains("the nodes and clients need more memory than one JVM may take");
+                .contains("the nodes and clients need more memory than one JVM may use");
     }
 
     @Test
@@ -290,6 +290,7 @@ final class JvmRunIT {
         assertThat(run("--time", "3s")).isEqualTo(255);
 
         assertThat(err.toString())
-                .contains("one JVM runs Java programs, and a node is started with \"python3");
+                .contains(
+                        "--cluster one-jvm runs only Java programs, but a node is started with \"python3");
     }
 }

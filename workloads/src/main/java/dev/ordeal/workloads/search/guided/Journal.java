@@ -107,7 +107,7 @@ public final class Journal implements AutoCloseable {
                     .ifPresent(change -> {
                         throw new RecordException(
                                 change
-                                        + ", so its tries say nothing about today's system: search without --resume");
+                                        + ", so its tries say nothing about the current system: search without --resume");
                     });
             return journal;
         } catch (RuntimeException e) {
