@@ -30,6 +30,11 @@ public final class LaboratoryCommands implements CommandSource {
     }
 
     @Override
+    public boolean isInternal() {
+        return true;
+    }
+
+    @Override
     public boolean startsAlone(String command) {
         return command.equals("node");
     }

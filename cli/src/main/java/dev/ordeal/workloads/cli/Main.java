@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.cli;
 
 import static java.util.Objects.requireNonNullElse;
-import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.Closest;
@@ -40,7 +39,6 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -65,13 +63,15 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 "Finds consistency and crash-recovery bugs in databases and applications, with fault injection and deterministic simulation.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        commandListHeading = "%nTo begin with:%n",
+        commandListHeading = "",
         footer = {
             "",
-            "Start with: ordeal run register --faults partition,kill,pause --time 25s --nodes 3 --rate 50 --clients 60"
+            "To find the bug in an example:",
+            "  ordeal init --example store",
+            "  ordeal explore register --system store/ordeal.yaml"
         })
 public final class Main implements BinaryOutput {
-    /// In the order in which the help lists them, before the commands of other jars.
+
     private static final Class<?>[] COMMANDS = {
         InitCommand.class,
         TryCommand.class,
@@ -95,10 +95,6 @@ public final class Main implements BinaryOutput {
         CompletionCommand.class,
         ClassPathCommand.class
     };
-
-    /// What somebody needs in the first week.
-    private static final List<String> FIRST =
-            List.of("init", "try", "run", "explore", "check", "replay", "shrink", "doctor");
 
     static {
         // Picocli sorts options, and numbers its completion script, in the user's language.
@@ -160,7 +156,7 @@ public final class Main implements BinaryOutput {
     public static CommandLine commandLine() {
         List<Object> all = new ArrayList<>(List.of(COMMANDS));
         CommandSource.found().values().forEach(command -> all.add(command.get()));
-        all.add(CommandLine.HelpCommand.class);
+        all.add(HelpCommand.class);
         return commandLine(all);
     }
 
@@ -168,37 +164,13 @@ public final class Main implements BinaryOutput {
         CommandLine ordeal = new CommandLine(new Main());
         commands.forEach(ordeal::addSubcommand);
         ordeal.getCommandSpec().version(Ordeal.version());
-        ordeal.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, Main::commandsInTwoParts);
+        HelpLayout.DEFAULT.applyTo(ordeal);
         return ordeal.registerConverter(Duration.class, new Durations())
                 .setUsageHelpWidth(110)
                 .setExecutionStrategy(Main::execute)
                 .setParameterExceptionHandler(Main::reportBadArguments)
                 .setExecutionExceptionHandler(Main::reportFailure)
                 .setExitCodeExceptionMapper(failure -> ExitCode.FAILED.number());
-    }
-
-    private static String commandsInTwoParts(Help help) {
-        Map<String, Help> others = new LinkedHashMap<>(help.subcommands());
-        Map<String, Help> first = new LinkedHashMap<>();
-        FIRST.stream().filter(others::containsKey).forEach(it -> first.put(it, others.remove(it)));
-        String further = "%nFurther commands:%n".formatted();
-        return help.commandList(first) + further + help.commandList(besideRelatives(others));
-    }
-
-    /// The same commands, with those of other jars behind the ones that they belong to.
-    private static Map<String, Help> besideRelatives(Map<String, Help> commands) {
-        List<String> names = new ArrayList<>(commands.keySet());
-        for (CommandSource source : CommandSource.sources()) {
-            source.listedAfter()
-                    .forEach((name, relative) -> {
-                        if (names.contains(relative) && names.remove(name)) {
-                            names.add(names.indexOf(relative) + 1, name);
-                        }
-                    });
-        }
-        Map<String, Help> ordered = new LinkedHashMap<>();
-        names.forEach(name -> ordered.put(name, commands.get(name)));
-        return ordered;
     }
 
     /// Runs the command. A group of commands, such as `client`, only prints its usage.

@@ -93,6 +93,7 @@ final class CommandLineTest {
                 arguments(
                         "rnu",
                         "there is no command \"rnu\". Did you mean \"run\"? (see 'ordeal --help')"),
+                arguments("help rnu", "there is no command \"rnu\". Did you mean \"run\"?"),
                 arguments("rnu --help", "there is no command \"rnu\". Did you mean \"run\"?"),
                 arguments("--help rnu", "there is no command \"rnu\". Did you mean \"run\"?"),
                 arguments(

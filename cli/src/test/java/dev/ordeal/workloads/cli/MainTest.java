@@ -70,7 +70,7 @@ final class MainTest {
             assertThat(err.toString())
                     .contains(
                             "Usage: " + ("ordeal " + String.join(" ", group)).strip(),
-                            "To begin with:");
+                            "Get started:");
         }
     }
 

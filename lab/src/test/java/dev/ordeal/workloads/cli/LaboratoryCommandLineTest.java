@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
@@ -80,6 +81,25 @@ final class LaboratoryCommandLineTest {
             return;
         }
         assertThat(out.toString()).isEqualTo(resource(name));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', planted-bugs",
+        "'', '  bench '",
+        "run, --fsync",
+        "run, --load",
+        "explore, --bug",
+        "shrink, --workload"
+    })
+    void onlyTheCompleteHelpListsWhatConcernsOurOwnService(String command, String entry) {
+        String complete = ("help --all " + command).strip();
+        assertThat(ordeal((command + " --help").strip().split(" "))).isZero();
+        assertThat(out.toString())
+                .contains("ordeal " + complete)
+                .doesNotContain(entry, "Other options");
+        assertThat(ordeal(complete.split(" "))).isZero();
+        assertThat(out.toString()).contains(entry);
     }
 
     private static String resource(String name) throws IOException {

@@ -77,6 +77,7 @@ final class HistoryFiles implements Serializable {
             names = "--operations",
             paramLabel = "NAMES",
             split = ",",
+            hideParamSyntax = true,
             description =
                     "Map your operation names to the model's: set=put,del=delete. If the file numbers its operations 0, 1, 2, … (Porcupine, TiPocket), list their names in order: get,put,delete.")
     private List<String> operations = List.of();
@@ -85,6 +86,7 @@ final class HistoryFiles implements Serializable {
             names = "--fields",
             paramLabel = "RULES",
             split = ",",
+            hideParamSyntax = true,
             description =
                     "Map your field or column names to roles: op_type=op,sent=value,got=result. The roles are client, op, type, key, value, expected, new, result, status, error, time, start, end, duration, version, node, index and ignored.")
     private List<String> fields = List.of();
@@ -98,6 +100,7 @@ final class HistoryFiles implements Serializable {
             names = "--answers",
             paramLabel = "RULES",
             split = ",",
+            hideParamSyntax = true,
             description =
                     "Define or override what responses mean: put=ignored,cas=0:done,incr=old,get.ok=found. If a response is ambiguous, the verdict names the rule to add.")
     private List<String> answers = List.of();
@@ -112,6 +115,7 @@ final class HistoryFiles implements Serializable {
             names = "--ignore",
             paramLabel = "NAMES",
             split = ",",
+            hideParamSyntax = true,
             description = "Skip operations that are unrelated to the model, such as crash,sleep.")
     private List<String> ignored = List.of();
 

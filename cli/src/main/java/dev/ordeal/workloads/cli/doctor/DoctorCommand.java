@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.doctor;
 
+import dev.ordeal.workloads.cli.doctor.Requirement.State;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.session.ExitCode;
@@ -25,23 +26,46 @@ public final class DoctorCommand extends OrdealCommand {
     }
 
     static int report(List<Requirement> requirements, PrintWriter out) {
-        int width = requirements.stream().mapToInt(it -> it.what().length()).max().orElse(0);
-        String line = "%s %-" + width + "s  %s%n";
-        for (Requirement it : requirements) {
-            out.printf(line, it.met() ? "✓" : "✕", it.what(), it.found());
-            if (!it.met()) {
-                String indent = " ".repeat(width + 4);
-                out.printf("%swithout it: no %s%n", indent, it.without());
-                out.printf("%sto get it:  %s%n", indent, it.remedy());
-            }
+        List<Requirement> met = inState(requirements, State.MET);
+        int width =
+                requirements.stream()
+                        .mapToInt(requirement -> requirement.what().length())
+                        .max()
+                        .orElse(1);
+        out.println("Works on this machine:");
+        met.forEach(requirement -> print("✓", requirement, width, out));
+
+        List<Requirement> downloads = inState(requirements, State.NOT_DOWNLOADED);
+        if (!downloads.isEmpty()) {
+            out.printf("%nDownloaded on first use, or now with ordeal systems --download NAME:%n");
+            out.println(
+                    "  " + String.join(", ", downloads.stream().map(Requirement::what).toList()));
         }
-        List<Requirement> missing = requirements.stream().filter(it -> !it.met()).toList();
-        boolean unusable = missing.stream().anyMatch(Requirement::essential);
-        String usable =
-                "Clusters of processes can run on this machine. What is missing prevents only what is listed below it.";
-        String result = missing.isEmpty() ? "Nothing is missing." : usable;
-        String broken = "No cluster can run on this machine until this is corrected.";
-        out.println(unusable ? broken : result);
-        return (unusable ? ExitCode.FAILED : ExitCode.VALID).number();
+        List<Requirement> missing = inState(requirements, State.MISSING);
+        if (!missing.isEmpty()) {
+            out.printf("%nMissing, and needed only for some runs:%n");
+            missing.forEach(requirement -> print("-", requirement, width, out));
+        }
+        List<Requirement> blocking = inState(requirements, State.BLOCKING);
+        if (blocking.isEmpty()) {
+            out.printf("%nOrdeal can run on this machine.%n");
+            return ExitCode.VALID.number();
+        }
+        out.printf("%nNo cluster can run until this is fixed:%n");
+        blocking.forEach(requirement -> print("✕", requirement, width, out));
+        return ExitCode.FAILED.number();
+    }
+
+    private static List<Requirement> inState(List<Requirement> requirements, State state) {
+        return requirements.stream().filter(requirement -> requirement.state() == state).toList();
+    }
+
+    private static void print(String mark, Requirement requirement, int width, PrintWriter out) {
+        String line = "%s %-" + width + "s  %s%n";
+        out.printf(line, mark, requirement.what(), requirement.found());
+        if (requirement.state() != State.MET) {
+            out.printf(line, " ", "", "needed for: " + requirement.neededFor());
+            out.printf(line, " ", "", "to fix:     " + requirement.remedy());
+        }
     }
 }

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.systems.fetch.Commands;
+import dev.ordeal.workloads.cli.doctor.Requirement.State;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -30,9 +31,9 @@ public final class MachineCheck {
     /// What runs may need: its name, how to get it, and what is impossible without it.
     private static final String NEEDS =
             """
-            JDK | install a JDK 21 or newer, for example from https://adoptium.net | building from source; the distribution runs
-            cores | give the machine 2 or more, or run with --nodes 3 --rate 50 | runs of real nodes at their usual pace
-            memory | give the machine 2 GiB or more | clusters of nodes that are JVMs
+            JDK | install a JDK 21 or newer, for example from https://adoptium.net | building from source, and clients in Java source
+            cores | give the machine 2 or more, or run with --nodes 3 --rate 50 | real nodes at the default rate
+            memory | give the machine 2 GiB or more | clusters of JVM nodes
             signals | use Linux or macOS, or --cluster docker | --cluster process
             libfaketime | apt-get install libfaketime | --faults clock on processes
             python3 | install Python 3 | clients and examples in Python
@@ -52,6 +53,9 @@ public final class MachineCheck {
     }
 
     List<Requirement> all(Path results) {
+        virtualTime();
+        docker();
+        namespaces();
         String home = System.getProperty("java.home");
         boolean compiles = Files.exists(Path.of(home, "bin", "javac"));
         String java = "Java " + Runtime.version() + " in " + home;
@@ -65,9 +69,7 @@ public final class MachineCheck {
         boolean unix = File.separatorChar == '/';
         String can = unix ? "can be stopped and continued" : "cannot be stopped and continued here";
         check("signals", unix, "processes " + can);
-        docker();
-        namespaces();
-        virtualTime();
+
         place("libfaketime", FakeTime.library());
         for (TestedSystem system : Systems.all()) {
             system(system);
@@ -83,7 +85,7 @@ public final class MachineCheck {
     }
 
     private void check(String what, boolean met, String state, String remedy, String without) {
-        found.add(new Requirement(what, met, state, remedy, without));
+        found.add(new Requirement(what, met ? State.MET : State.MISSING, state, remedy, without));
     }
 
     private void system(TestedSystem system) {
@@ -93,12 +95,7 @@ public final class MachineCheck {
         if (why.isPresent()) {
             check(what, false, "not installed", why.get(), without + " on processes");
         } else if (system instanceof Downloaded fetched && !fetched.download().present()) {
-            check(
-                    what,
-                    false,
-                    "not downloaded",
-                    "ordeal systems --download " + system.name(),
-                    without + " offline; its first run downloads it");
+            found.add(new Requirement(system.name(), State.NOT_DOWNLOADED, "", "", without));
         } else {
             check(what, true, "can be started", "", without);
         }
@@ -120,7 +117,7 @@ public final class MachineCheck {
         if (!Files.isWritable(folder)) {
             String state = folder + " cannot be written";
             String remedy = "make it writable, or name another directory with --results";
-            found.add(new Requirement("disk", false, state, remedy, "every run", true));
+            found.add(new Requirement("disk", State.BLOCKING, state, remedy, "every run"));
             return;
         }
         try {
@@ -144,7 +141,13 @@ public final class MachineCheck {
         boolean free = problem.isEmpty();
         String state = free ? PORTS + " are free on 127.0.0.1" : problem;
         String remedy = "stop the programs that use them";
-        found.add(new Requirement("ports", free, state, remedy, "--cluster process", true));
+        found.add(
+                new Requirement(
+                        "ports",
+                        free ? State.MET : State.BLOCKING,
+                        state,
+                        remedy,
+                        "--cluster process"));
     }
 
     private void docker() {
@@ -158,7 +161,7 @@ public final class MachineCheck {
         }
         String missing = installed ? "the engine does not answer" : "not installed";
         boolean met = !version.isEmpty();
-        String start = "start it, and let this user use it (group docker)";
+        String start = "start it, and add this user to the docker group";
         String remedy = installed ? start : "install a Docker engine";
         String without = "--cluster docker, compose files, tests with containers";
         check("Docker", met, met ? "engine " + version : missing, remedy, without);
@@ -168,7 +171,7 @@ public final class MachineCheck {
         Optional<String> why = LinuxCluster.whyNot();
         String[] parts = why.orElse("programs run on simulated machines").split(": ", 2);
         String remedy = parts.length < 2 ? "use --cluster one-jvm for Java, or process" : parts[1];
-        check("virtual time", why.isEmpty(), parts[0], remedy, "--cluster virtual");
+        check("virtual time", why.isEmpty(), parts[0], remedy, "--cluster virtual, ordeal explore");
     }
 
     private void namespaces() {

@@ -1,9 +1,14 @@
 package dev.ordeal.workloads.cli.doctor;
 
-/// Something that runs may need. Without an essential one, no run is possible.
-record Requirement(
-        String what, boolean met, String found, String remedy, String without, boolean essential) {
-    Requirement(String what, boolean met, String found, String remedy, String without) {
-        this(what, met, found, remedy, without, false);
+/// Something that runs may need, and its state on this machine.
+record Requirement(String what, State state, String found, String remedy, String neededFor) {
+    enum State {
+        MET,
+        /// Ordeal downloads it when a run first needs it.
+        NOT_DOWNLOADED,
+        /// Only some runs need it.
+        MISSING,
+        /// No run is possible without it.
+        BLOCKING
     }
 }

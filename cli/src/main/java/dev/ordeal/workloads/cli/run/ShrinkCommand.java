@@ -59,9 +59,9 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Ctrl-C stops the search and keeps the smallest run so far.",
-            "Examples:",
-            "  ordeal shrink results/latest",
-            "  ordeal shrink --seed 17 --bug local-read"
+            "",
+            "Example:",
+            "  ordeal shrink results/latest"
         })
 public final class ShrinkCommand extends OrdealCommand {
     /// The usual time limits.

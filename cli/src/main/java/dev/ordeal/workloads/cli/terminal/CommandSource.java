@@ -16,6 +16,11 @@ public interface CommandSource {
         return Map.of();
     }
 
+    /// Whether these commands serve the development of Ordeal itself, so that only `ordeal help --all` lists them.
+    default boolean isInternal() {
+        return false;
+    }
+
     /// Whether this command must start quickly and needs no other, so that no other is loaded for it.
     default boolean startsAlone(String command) {
         return false;

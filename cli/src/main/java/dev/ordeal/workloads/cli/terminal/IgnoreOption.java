@@ -6,7 +6,8 @@ import picocli.CommandLine.Option;
 public final class IgnoreOption {
     @Option(
             names = "--ignore",
-            paramLabel = "CHECK[,CHECK]",
+            paramLabel = "CHECKS",
+            hideParamSyntax = true,
             split = ",",
             description = "Skip these checks, separated by commas.")
     private List<String> checks = List.of();

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.workloads.cli.Main;
+import dev.ordeal.workloads.cli.doctor.Requirement.State;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -24,34 +25,42 @@ final class DoctorCommandTest {
     }
 
     @Test
-    void missingRequirementsAreReportedWithRemedyAndConsequence() {
+    void beginsWithWhatWorksAndExplainsWhatIsMissing() {
         assertThat(
                         report(
-                                new Requirement("JDK", true, "Java 25", "", ""),
+                                new Requirement("zookeeper", State.NOT_DOWNLOADED, "", "", ""),
                                 new Requirement(
                                         "libfaketime",
-                                        false,
+                                        State.MISSING,
                                         "not installed",
                                         "apt-get",
-                                        "clocks")))
+                                        "clocks"),
+                                new Requirement("JDK", State.MET, "Java 25", "", "")))
                 .isZero();
         assertThat(out.toString())
                 .isEqualTo(
                         """
+                        Works on this machine:
                         ✓ JDK          Java 25
-                        ✕ libfaketime  not installed
-                                       without it: no clocks
-                                       to get it:  apt-get
-                        Clusters of processes can run on this machine. What is missing prevents only what is listed below it.
+
+                        Downloaded on first use, or now with ordeal systems --download NAME:
+                          zookeeper
+
+                        Missing, and needed only for some runs:
+                        - libfaketime  not installed
+                                       needed for: clocks
+                                       to fix:     apt-get
+
+                        Ordeal can run on this machine.
                         """);
     }
 
     @Test
     void missingEssentialRequirementFails() {
-        assertThat(report(new Requirement("disk", false, "full", "make room", "runs", true)))
+        assertThat(report(new Requirement("disk", State.BLOCKING, "full", "make room", "runs")))
                 .isEqualTo(255);
         assertThat(out.toString())
-                .endsWith("No cluster can run on this machine until this is corrected.\n");
+                .contains("No cluster can run until this is fixed:\n✕ disk  full");
     }
 
     @Test
@@ -73,7 +82,7 @@ final class DoctorCommandTest {
                         "libfaketime",
                         "system etcd",
                         "python3")) {
-            assertThat(out.toString()).containsPattern("(?m)^[✓✕] " + Pattern.quote(what) + " ");
+            assertThat(out.toString()).containsPattern("(?m)^[✓-] " + Pattern.quote(what) + " ");
         }
         assertThat(folder).isEmptyDirectory();
     }
