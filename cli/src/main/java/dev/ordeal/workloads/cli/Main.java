@@ -71,7 +71,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  ordeal explore register --system store/ordeal.yaml"
         })
 public final class Main implements BinaryOutput {
-
     private static final Class<?>[] COMMANDS = {
         InitCommand.class,
         TryCommand.class,

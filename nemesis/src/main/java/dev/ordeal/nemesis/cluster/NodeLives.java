@@ -221,7 +221,7 @@ final class NodeLives {
                 }
                 if (System.nanoTime() > deadline) {
                     throw new ClusterException(
-                            "%s rejected the change of its election timeouts: %s"
+                            "%s did not accept the change of its election timeouts: %s"
                                     .formatted(node, e.getMessage()),
                             e);
                 }

@@ -120,7 +120,7 @@ public final class TestTemplates {
                 watch.reports(node.name())
                         .unchecked(
                                 path
-                                        + " has the name of a test command, but is not an executable file");
+                                        + " has the name of a test command, but is no executable file");
             } else if (isExecutable && !file.startsWith("helper_")) {
                 containers.note(
                         "%s (%s) never runs, because its name has no known prefix"

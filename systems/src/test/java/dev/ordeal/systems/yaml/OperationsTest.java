@@ -258,7 +258,7 @@ final class OperationsTest {
                     operations: {a: {weight: 1}}                          | a needs http or sql
                     operations: {a: {sql: select 1}}                      | database is missing
                     operations: {a: {sql: "select '{key}'"}}              | remove the quotes
-                    operations: {a: {sql: [delete from t, COMMIT]}}       | are one transaction
+                    operations: {a: {sql: [delete from t, COMMIT]}}       | already run in one transaction
                     operations: {a: {sql: select 1}, b: {http: GET /}}    | set service on each of them
                     tests: {last: [audit]}                                | tests.load is missing
                     tests: {load: pytest -q}                              | write  load: [pytest, -q]

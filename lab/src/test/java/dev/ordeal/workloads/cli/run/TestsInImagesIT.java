@@ -122,7 +122,7 @@ tests:
 
         assertThat(runTemplates(TEMPLATES, "--faults none --time 3s")).endsWith("exit code 2");
         assertThat(recorded("verdict.json"))
-                .contains("singleton_driver_hangs came to no result", "is not an executable file");
+                .contains("singleton_driver_hangs came to no result", "is no executable file");
         assertThat(recorded("history.jsonl")).contains("finally_passes did not run");
     }
 
