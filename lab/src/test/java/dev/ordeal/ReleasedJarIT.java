@@ -67,6 +67,7 @@ final class ReleasedJarIT {
 
     /// The pages name these bugs. `StoreTest` runs in real time, where the kind of violation is a matter of chance. Races are not
     /// looked for in jars, so `VisitsTest` fails by its assertion.
+    @Tag("nightly")
     @ParameterizedTest
     @CsvSource({
         "437e636e, MemoTest, VIOLATED: stale read of memo",

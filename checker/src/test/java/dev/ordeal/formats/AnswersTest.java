@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The same answer means the same in event lines, operation lines and tables. The cases are in `answers.txt`.
-@Tag("landing")
+@Tag("nightly")
 final class AnswersTest {
     private static final Pattern OPTION =
             Pattern.compile(

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Long and many values of every kind, through every reader. The arrays behind them grow at any place.
-@Tag("landing")
+@Tag("nightly")
 class EveryReaderTest {
     @TempDir private Path directory;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Shows the effect of each planted bug in the disk, compared with a correct disk.
-@Tag("landing")
+@Tag("nightly")
 class DiskBugsTest {
     private static final NodeId CANDIDATE = new NodeId("n2");
     private static final List<Entry> PROMISED =

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("landing")
+@Tag("nightly")
 final class RecipeTest {
     /// The number of seeds for each bug. A search of ten minutes on real clusters has time for fewer.
     private static final int RUNS = 40;
@@ -29,7 +29,6 @@ final class RecipeTest {
 
     /// Checks of what clients and nodes recorded must find the bug, because real clusters have no check of invariants.
     @ParameterizedTest
-    @Tag("nightly")
     @MethodSource("bugs")
     void recipeFindsItsBugWithoutInvariants(Bug bug) {
         Recipe recipe = Recipe.of(bug.id());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("landing")
+@Tag("nightly")
 final class ScoreboardTest {
     /// A budget that is never used up, even on a slow machine.
     private static final Duration AMPLE = Duration.ofMinutes(5);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /// Simulates our service with a long time in the middle of the load in which nobody asks anything and nothing fails. Members change before
 /// and after it. Clocks that leap, and sessions that end too early or never, show only there.
-@Tag("landing")
+@Tag("nightly")
 final class QuietHoursTest {
     private static final List<String> WORKLOADS = List.of("register", "append", "kv", "sus");
 

@@ -25,17 +25,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Compares every engine with a search of all orders, on small random histories of every model. Every build tries the same ten
+/// Compares every engine with a search of all orders, on small random histories of every model. Every build tries the same three
 /// thousand of each; `-Dordeal.window=N` tries others, and `-Dordeal.nightly=true` ten million in all. Every witness is replayed.
 /// Every core is tried in all orders, and so is every final core without each of its operations.
 @Tag("landing")
 class EnginesAgreeTest {
     private static final RotatingWindow WINDOW =
             RotatingWindow.of(
-                    "random histories of each model", 10_000_000 / Models.all().size() + 1, 10_000);
+                    "random histories of each model", 10_000_000 / Models.all().size() + 1, 3_000);
     private static final int HISTORIES = WINDOW.size();
     private static final RotatingWindow LONGER =
-            RotatingWindow.of("longer random histories of each model", 20_000, 500);
+            RotatingWindow.of("longer random histories of each model", 20_000, 200);
 
     /// The source of a history: an object, which need not be the one by which it is judged, and calls of it.
     private record Source(Model<?> object, Calls calls) {}

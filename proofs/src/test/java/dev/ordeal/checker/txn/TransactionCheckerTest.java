@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 
 @Tag("landing")
 final class TransactionCheckerTest {
-    /// A build tries a fifth of the random histories, and `-Dordeal.nightly=true` all.
-    private static final int THINNING = Boolean.getBoolean("ordeal.nightly") ? 1 : 5;
+    /// A build tries a twentieth of the random histories, and `-Dordeal.nightly=true` all.
+    private static final int THINNING = Boolean.getBoolean("ordeal.nightly") ? 1 : 20;
 
     private static List<String> kinds(TransactionReport report) {
         return report.anomalies().stream().map(a -> a.kind().title()).distinct().toList();
