@@ -318,7 +318,8 @@ final class DocumentsIT {
     @Test
     @Tag("landing")
     void actionsOfOthersArePinnedByTheirHashes() throws IOException {
-        List<String> files = new ArrayList<>(List.of(Files.readString(DOCS.resolve("nightly.md"))));
+        List<String> files =
+                new ArrayList<>(List.of(Files.readString(DOCS.resolve("your-application.md"))));
         try (Stream<Path> ours = Files.list(DOCS.resolveSibling(".github/workflows"))) {
             for (Path workflow : ours.toList()) {
                 files.add(Files.readString(workflow));
@@ -329,7 +330,22 @@ final class DocumentsIT {
                 .allSatisfy(text ->
                         assertThat(text.lines().filter(line -> line.contains("uses:")))
                                 .isNotEmpty()
+                                .filteredOn(line -> !line.matches(".*uses: (OWNER/ordeal@.*|\\./)"))
                                 .allMatch(line -> line.matches(".*@[0-9a-f]{40} # v[0-9.]+")));
+    }
+
+    /// The guide's commands take too long to run here. `TicketsIT` runs the example.
+    @Test
+    @Tag("landing")
+    void theComposeGuideBuildsTheDescriptionOfTheTicketsExample() throws IOException {
+        String example = Files.readString(DOCS.resolveSibling("examples/tickets/ordeal.yaml"));
+        assertThat(
+                        Block.of("your-application.md").stream()
+                                .filter(block ->
+                                        block.language.equals("yaml") && block.file.isEmpty())
+                                .flatMap(block -> block.text.lines()))
+                .containsExactlyInAnyOrderElementsOf(
+                        example.replaceAll("(?m)^#.*\n| +#.*", "").lines().toList());
     }
 
     private Events test(String page, String name) throws Exception {
