@@ -12,6 +12,7 @@ import dev.ordeal.workloads.cli.doctor.SystemsCommand;
 import dev.ordeal.workloads.cli.init.ClassPathCommand;
 import dev.ordeal.workloads.cli.init.CompletionCommand;
 import dev.ordeal.workloads.cli.init.InitCommand;
+import dev.ordeal.workloads.cli.init.SchemaCommand;
 import dev.ordeal.workloads.cli.night.BisectCommand;
 import dev.ordeal.workloads.cli.night.NightlyCommand;
 import dev.ordeal.workloads.cli.results.ExportCommand;
@@ -91,6 +92,7 @@ public final class Main implements BinaryOutput {
         BisectCommand.class,
         DoctorCommand.class,
         SystemsCommand.class,
+        SchemaCommand.class,
         CompletionCommand.class,
         ClassPathCommand.class
     };

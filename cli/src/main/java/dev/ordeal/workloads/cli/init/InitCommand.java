@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = {
             "Creates an ordeal.yaml for your system, from a template or a compose file.",
-            "The template comes with a client program."
+            "The template comes with a client program. For editors, it also writes the JSON schema of ordeal.yaml; ordeal schema --suite prints the one for suites."
         },
         footer = {
             "",
@@ -121,6 +121,11 @@ public final class InitCommand extends OrdealCommand {
             Files.writeString(file.getKey(), file.getValue());
             out().println("wrote " + file.getKey().normalize());
         }
+        Path schema = folder.resolve(SchemaCommand.FILE);
+        if (!Files.exists(schema)) {
+            Files.writeString(schema, resource(SchemaCommand.FILE));
+            out().println("wrote " + schema.normalize() + ", for completion in editors");
+        }
     }
 
     /// The command that starts a client, as a YAML list.
@@ -142,7 +147,7 @@ public final class InitCommand extends OrdealCommand {
         return command.substring(command.lastIndexOf(' ') + 1);
     }
 
-    private static String resource(String name) throws IOException {
+    static String resource(String name) throws IOException {
         try (InputStream in = InitCommand.class.getResourceAsStream(name)) {
             return new String(Objects.requireNonNull(in, name).readAllBytes(), UTF_8);
         }

@@ -62,6 +62,17 @@ record Campaign(
             return name().toLowerCase(Locale.ROOT);
         }
 
+        /// Whether a suite may set this option of the command, named without dashes.
+        boolean allowsOption(String option) {
+            return switch (this) {
+                case SIM -> OF_SEEDS.contains(option);
+                case EXPLORE -> !ExploreCommand.OF_EXTENT.contains("--" + option);
+                case RUN -> !RunCommand.OF_SEEDS.contains("--" + option);
+                case SCOREBOARD, BOARD -> true;
+                case PLANS -> false;
+            };
+        }
+
         /// The name of the command that carries it out.
         String command() {
             return CommandSource.sources().stream()
@@ -104,9 +115,7 @@ record Campaign(
         }
         for (String option : options.keySet()) {
             if (command.getCommandSpec().findOption("--" + option) == null
-                    || (kind == Kind.SIM && !OF_SEEDS.contains(option))
-                    || (kind == Kind.EXPLORE && ExploreCommand.OF_EXTENT.contains("--" + option))
-                    || (kind == Kind.RUN && RunCommand.OF_SEEDS.contains("--" + option))) {
+                    || !kind.allowsOption(option)) {
                 throw new WrongArgument(
                         "the campaign \"%s\" has the key %s, which is not an option of ordeal %s that a suite can set",
                         name, option, kind.command());

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=ordeal.schema.json
 # To test it: ordeal run operations --system ordeal.yaml --cluster virtual --faults kill,pause,partition
 # docs/reference/compose.md and docs/reference/applications.md explain every line.
 

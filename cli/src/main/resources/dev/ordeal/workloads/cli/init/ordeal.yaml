@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=ordeal.schema.json
 # Describes the system under test. To test it: ordeal run register --system ordeal.yaml
 # docs/your-system.md explains every line. Ordeal reports errors in this file with their line numbers.
 

@@ -63,6 +63,22 @@ final class InitCommandTest {
     }
 
     @Test
+    void theDescriptionRefersToASchemaBesideIt() {
+        assertThat(init(folder.toString())).isZero();
+        assertThat(folder.resolve("ordeal.yaml"))
+                .content()
+                .startsWith("# yaml-language-server: $schema=ordeal.schema.json\n");
+        assertThat(folder.resolve("ordeal.schema.json")).content().contains("\"claims\"");
+    }
+
+    @Test
+    void keepsAnExistingSchema() throws IOException {
+        Path schema = Files.writeString(folder.resolve("ordeal.schema.json"), "{}");
+        assertThat(init(folder.toString())).isZero();
+        assertThat(schema).hasContent("{}");
+    }
+
+    @Test
     void rejectsAnUnknownLanguage() {
         assertThat(init("--client", "cobol", folder.toString())).isEqualTo(254);
         assertThat(err.toString()).contains("--client must be one of python, java, node, go, not");

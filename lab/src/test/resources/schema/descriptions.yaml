@@ -1,0 +1,43 @@
+# Together, these descriptions reach every map, choice and number of the schema.
+nodes: 3
+ports: {client: 8000, peer: 9000}
+start: [server]
+links: proxy
+leader: "http://{ip}:{client}/leader"
+members: {list: [list], add: [add], remove: [remove]}
+docker: {packages: [nodejs]}
+client: [client]
+claims: {register: linearizable, queue: unordered, bank: serializable, list-append: serializable}
+log: {failures: [corrupt]}
+invariants: {one-leader: {one_value: 'leads in term (\d+)'}}
+---
+ports: {client: 8000}
+attach: {nodes: {n1: {client: "127.0.0.1:8001"}}}
+database: {driver: postgresql, name: app, user: app}
+claims: {register: linearizable}
+operations:
+  read: {sql: select v from t, result: value}
+  write: {sql: "update t set v = {value}"}
+  cas:
+    sql: "update t set v = {value} where v = {expected}"
+    if_absent: {http: POST /t}
+---
+compose: {file: compose.yaml, nodes: [api]}
+ports: {client: 8000}
+tests: {load: [pytest], unknown: 75, parallel: 2, rate: 2}
+---
+services:
+  api: {start: [api], count: 2}
+  db: {start: [postgres], ports: [5432]}
+http: {to: "api:8000", basic_auth: {user: admin}, cookies: true}
+database: {service: db, port: 5432}
+operations:
+  order: {http: "POST /orders/{value}", weight: 2, twice: always, keep: {id: {json: /id}}}
+  audit: {at: end, steps: [{http: GET /orders, result: /items, decode: base64}]}
+outside:
+  pay.example.com: {charges: {http: POST /charges, status: 201}}
+checks:
+  no orphans: {no_rows: select id from orphans}
+  stored: {each: order, http: "GET /orders/{value}"}
+  charged once: {unique: /id, in: charges}
+  counted: {total: order, sql: select count(*) from orders}
