@@ -159,4 +159,13 @@ final class RetestTest {
                                 .sentence())
                 .contains("could not tell", "inject kill");
     }
+
+    @Test
+    void theDefaultBudgetLeavesASlowSystemEnoughTriesForAVerdict() throws InterruptedException {
+        assertThat(
+                        retest().preferablyWithin(Duration.ZERO)
+                                .run(Regression.of(plan(), null))
+                                .sentence())
+                .isEqualTo("VALID: not found again in 8 tries");
+    }
 }

@@ -59,6 +59,7 @@ public final class Retest {
     private final Path results;
     private final Cancellation cancellation;
     private Duration budget = Duration.ofMinutes(DEFAULT_MINUTES);
+    private boolean overrunsForVerdict = true;
     private @Nullable Long maxTries;
     private long seed = DEFAULT_SEED;
     private IntConsumer progress = tries -> {};
@@ -69,8 +70,17 @@ public final class Retest {
         this.cancellation = cancellation;
     }
 
+    /// Starts no try after this time, even if the tries so far are too few for a verdict.
     public Retest within(Duration time) {
         budget = time;
+        overrunsForVerdict = false;
+        return this;
+    }
+
+    /// Stops after this time only once the tries suffice for a verdict, so that a slow system gets one too. This is the default.
+    Retest preferablyWithin(Duration time) {
+        budget = time;
+        overrunsForVerdict = true;
         return this;
     }
 
@@ -95,7 +105,8 @@ public final class Retest {
         long defaultTries =
                 Executor.of(plan).isDeterministic() ? DEFAULT_TRIES : DEFAULT_REAL_TRIES;
         long tries = Objects.requireNonNullElse(maxTries, defaultTries);
-        RetestTally tally = new RetestTally(regression, Math.min(tries, defaultTries / 4));
+        long minTries = Math.min(tries, defaultTries / 4);
+        RetestTally tally = new RetestTally(regression, minTries);
         RetestPlans plans = new RetestPlans(regression, seed);
         AtomicReference<@Nullable Tried> firstOther = new AtomicReference<>();
         Search.Listener<Tried> listener =
@@ -115,6 +126,7 @@ public final class Retest {
         if (tally.missingCheck().isEmpty() && !cancellation.isCancelled()) {
             new Search(plan.spec().cluster(), cancellation)
                     .within(budget)
+                    .atLeast(overrunsForVerdict ? minTries : 1)
                     .atMost(tries)
                     .run(plans, this::tryPlan, listener);
         }

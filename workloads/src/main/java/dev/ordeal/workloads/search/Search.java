@@ -41,6 +41,7 @@ public final class Search {
     private final long beganNanos = System.nanoTime();
     private Campaign workers;
     private long budgetNanos = Long.MAX_VALUE;
+    private long minTries;
     private long firstIndex;
     private long endIndex = Long.MAX_VALUE;
     private long highestStarted;
@@ -71,6 +72,12 @@ public final class Search {
         return this;
     }
 
+    /// Runs this number of tries even after the [budget][#within] has ended.
+    public Search atLeast(long tries) {
+        minTries = tries;
+        return this;
+    }
+
     /// Resumes a search that has finished this number of tries.
     public Search startingAt(long index) {
         firstIndex = index;
@@ -95,7 +102,8 @@ public final class Search {
     public <R> void run(PlanSource plans, Task<R> task, Listener<R> listener)
             throws InterruptedException {
         long next = firstIndex;
-        while (next < Math.min(endIndex, plans.size()) && (next == firstIndex || !isOver())) {
+        while (next < Math.min(endIndex, plans.size())
+                && (next == firstIndex || !endsBefore(next))) {
             long end = Math.min(endIndex, plans.size());
             runRange(new Batch<>(plans, task, next, end), listener);
             next = end;
@@ -108,7 +116,7 @@ public final class Search {
                 StreamSupport.stream(
                                 Spliterators.spliteratorUnknownSize(batches, Spliterator.ORDERED),
                                 false)
-                        .takeWhile(batch -> batch.from() == firstIndex || !isOver())
+                        .takeWhile(batch -> batch.from() == firstIndex || !endsBefore(batch.from()))
                         .map(batch -> new Guarded<>(batch, this))
                         .iterator();
         workers.run(
@@ -136,15 +144,15 @@ public final class Search {
         }
     }
 
-    private boolean isOver() {
+    private boolean endsBefore(long index) {
         return isStopped
                 || cancellation.isCancelled()
-                || System.nanoTime() - beganNanos >= budgetNanos;
+                || (index >= minTries && System.nanoTime() - beganNanos >= budgetNanos);
     }
 
     /// A try also starts if another thread has started a later one, so that the results have no gap.
     private synchronized boolean mayStart(long index) {
-        if (!isOver()) {
+        if (!endsBefore(index)) {
             highestStarted = Math.max(highestStarted, index);
         }
         return index <= highestStarted;

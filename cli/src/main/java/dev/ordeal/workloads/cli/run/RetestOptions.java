@@ -34,9 +34,11 @@ public final class RetestOptions {
     @Option(
             names = "--budget",
             paramLabel = "DURATION",
-            defaultValue = Retest.DEFAULT_MINUTES + "m",
-            description = "The time limit for these tries. Default: ${DEFAULT-VALUE}.")
-    private Duration budget;
+            description =
+                    "The time limit for these tries. Default: "
+                            + Retest.DEFAULT_MINUTES
+                            + "m, or longer if the tries are still too few for a verdict.")
+    private @Nullable Duration budget;
 
     @Option(
             names = "--seed",
@@ -54,9 +56,12 @@ public final class RetestOptions {
             Regression finding, Path results, Cancellation cancellation, PrintWriter out)
             throws InterruptedException {
         WrongArgument.when(
-                !budget.isPositive() || (tries != null && tries < 1),
+                (budget != null && !budget.isPositive()) || (tries != null && tries < 1),
                 "--budget and --tries must be above 0");
-        Retest retest = new Retest(results, cancellation).within(budget).withSeed(seed);
+        Retest retest = new Retest(results, cancellation).withSeed(seed);
+        if (budget != null) {
+            retest.within(budget);
+        }
         if (tries != null) {
             retest.atMost(tries);
         }
