@@ -160,7 +160,7 @@ public final class RealBugs {
                                     "https://jepsen.io/analyses/postgresql-12.3",
                                     POSTGRES.of("postgres@12.3"),
                                     POSTGRES)
-                            .bySeedOfPrograms(1, "none", Duration.ofSeconds(3)),
+                            .bySeedOfPrograms(10, "none", Duration.ofSeconds(3)),
                     new RealBug(
                                     "mariadb-lost-update",
                                     "repeatable read loses updates",
