@@ -56,7 +56,7 @@ public record Signature(
     /// The violation and the system: `etcd: linearizable: stale read`.
     public String title() {
         return (system.isEmpty() ? "" : system + ": ")
-                + violation()
+                + (kind.equals(check) ? check : violation())
                 + needs().map(", "::concat).orElse("");
     }
 
