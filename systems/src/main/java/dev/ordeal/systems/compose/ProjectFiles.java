@@ -23,15 +23,27 @@ public final class ProjectFiles {
 
     private ProjectFiles() {}
 
+    /// The user's variables, and those of the directory's `.env` that they lack.
+    ///
+    /// @throws IllegalArgumentException if that file is malformed
+    public static Map<String, String> variables(Path directory, Map<String, String> shell) {
+        Map<String, String> variables = new HashMap<>(shell);
+        Path file = directory.resolve(".env");
+        if (Files.isRegularFile(file)) {
+            EnvFile.read(file, shell::get).forEach(variables::putIfAbsent);
+        }
+        return variables;
+    }
+
     /// The files of `COMPOSE_FILE` if this is one of them; otherwise this one, followed by its override file if it has a default name.
     ///
     /// @param shell the user's variables, which take precedence over those of `.env`
     public static List<Path> around(Path file, Map<String, String> shell) {
-        Map<String, String> variables = new HashMap<>(shell);
+        Map<String, String> variables = shell;
         try {
-            EnvFile.read(file.resolveSibling(".env"), shell::get).forEach(variables::putIfAbsent);
+            variables = variables(file.resolveSibling("."), shell);
         } catch (IllegalArgumentException e) {
-            // The file is optional. If it is malformed, reading the project reports that.
+            // Reading the project reports a malformed file.
         }
         String separator = Pattern.quote(variables.getOrDefault("COMPOSE_PATH_SEPARATOR", ":"));
         List<Path> listed =

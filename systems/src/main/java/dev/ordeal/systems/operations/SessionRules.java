@@ -10,9 +10,11 @@ import java.util.Set;
 /// @param sessionValues the names of what these keep
 /// @param expired the responses after which a client logs in again
 /// @param starts the names of the operations with `at: start`
+/// @param environment the values of the placeholders under `http.env`
 public record SessionRules(
         Map<String, Flow> logins,
         Set<String> sessionValues,
         List<Statuses.Rule> expired,
         boolean sendsCookies,
-        List<String> starts) {}
+        List<String> starts,
+        Map<String, String> environment) {}

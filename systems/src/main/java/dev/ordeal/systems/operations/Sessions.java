@@ -33,6 +33,7 @@ public final class Sessions {
         this.rules = rules;
         this.clients = clients;
         this.onFlow = onFlow;
+        setup.values.putAll(rules.environment());
     }
 
     /// An upper bound for one operation. It may log in twice, begin again, and send each step twice; a `cas` may first do the same for its read.

@@ -2,6 +2,7 @@ package dev.ordeal.systems.yaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.systems.compose.ProjectFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,11 @@ final class ConfiguredValues {
         root.path("services")
                 .fieldNames()
                 .forEachRemaining(name -> found.values.add(Map.entry("service", name)));
+        Path here = Objects.requireNonNull(description.toAbsolutePath().getParent());
+        if (root.path("http").has("env")) {
+            found.values.addAll(ProjectFiles.variables(here, System.getenv()).entrySet());
+        }
         if (root.has("compose")) {
-            Path here = Objects.requireNonNull(description.toAbsolutePath().getParent());
             try {
                 ComposeSection compose =
                         Section.read(description, all -> ComposeSection.read(all, here));

@@ -53,7 +53,7 @@ final class LoadDescription {
                             .formatted(clientOf, String.join(", ", Systems.names())));
         }
         Claims typed = claims();
-        operations = new Operations(all, typed.levels().keySet(), clientServices);
+        operations = new Operations(all, here, typed.levels().keySet(), clientServices);
         if (bringsLoad()) {
             operations.requireClaimed(typed.lacking());
         }

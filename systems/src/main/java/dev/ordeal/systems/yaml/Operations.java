@@ -12,6 +12,7 @@ import dev.ordeal.systems.operations.Flow;
 import dev.ordeal.systems.operations.SessionRules;
 import dev.ordeal.systems.operations.SqlCall;
 import dev.ordeal.systems.operations.Variables;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,12 +58,12 @@ final class Operations {
 
     /// @param claimed the workloads under `claims`
     /// @param clientServices the names of the services with a client port
-    Operations(Section file, Set<String> claimed, List<String> clientServices) {
+    Operations(Section file, Path here, Set<String> claimed, List<String> clientServices) {
         this.file = file;
         this.claimed = claimed;
         this.clientServices = clientServices;
         hasClient = file.has("client") || file.has("client_of");
-        sessions = new SessionReader(file);
+        sessions = new SessionReader(file, here);
         byName = file.map("operations", this::operation);
 
         if (byName.values().stream()

@@ -6,6 +6,7 @@ import dev.ordeal.systems.operations.Flow;
 import dev.ordeal.systems.operations.SessionRules;
 import dev.ordeal.systems.operations.Statuses;
 import dev.ordeal.systems.operations.Variables;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,8 +25,10 @@ final class SessionReader {
             new RequestHeaders(Map.of("Host", "localhost"), "");
 
     private final Map<String, Set<String>> keptByOperation = new LinkedHashMap<>();
+
     private final List<String> logins = new ArrayList<>();
     final List<String> starts = new ArrayList<>();
+    private Map<String, String> environment = Map.of();
     private RequestHeaders common = RequestHeaders.NONE;
     private List<Statuses.Rule> expired =
             List.of(new Statuses.Rule("401", "", Statuses.Meaning.FAIL));
@@ -33,13 +36,13 @@ final class SessionReader {
     /// A description with only single requests has never sent cookies.
     private boolean sendsCookies;
 
-    SessionReader(Section file) {
+    SessionReader(Section file, Path here) {
         Map<String, Section> operations =
                 file.map("operations", (all, name) -> all.section(name).orElseThrow());
         operations.forEach(this::scan);
         requireDistinctNames(operations);
         sendsCookies |= !logins.isEmpty();
-        file.section("http").ifPresent(http -> readHttp(file, http));
+        file.section("http").ifPresent(http -> readHttp(file, http, here));
     }
 
     private void scan(String name, Section operation) {
@@ -73,7 +76,7 @@ final class SessionReader {
         }
     }
 
-    private void readHttp(Section file, Section http) {
+    private void readHttp(Section file, Section http, Path here) {
         if (http.optionalText("to").isPresent() && !file.has("compose") && !file.has("services")) {
             http.problem(
                     "to",
@@ -85,6 +88,8 @@ final class SessionReader {
         Set<String> variables =
                 new LinkedHashSet<>(List.of("key", OwnLoad.VALUE, Variables.CLIENT));
         variables.addAll(keptBy(keptByOperation.keySet()));
+        environment = RequestEnvironment.read(file, http, here);
+        variables.addAll(environment.keySet());
         CallReader.requireKnown(http, "http", variables);
         List<Statuses.Rule> typed = CallReader.rules(http, "expired", Statuses.Meaning.FAIL);
         if (logins.isEmpty()) {
@@ -121,6 +126,7 @@ final class SessionReader {
         boolean isSetup = name.equals(Operations.SETUP);
         boolean preparesSession = isSetup || isLogin(name);
         Set<String> variables = new LinkedHashSet<>(preparesSession ? List.of() : own);
+        variables.addAll(environment.keySet());
         if (!isSetup) {
             variables.add(Variables.CLIENT);
             variables.addAll(keptBy(List.of(Operations.SETUP)));
@@ -140,6 +146,7 @@ final class SessionReader {
     /// False if clients keep nothing, and every operation is a single call.
     boolean isNeededBy(Map<String, DescribedOperation> operations) {
         return sendsCookies
+                || !environment.isEmpty()
                 || !logins.isEmpty()
                 || operations.values().stream()
                         .flatMap(operation -> Stream.of(operation.call(), operation.ifAbsent()))
@@ -158,7 +165,8 @@ final class SessionReader {
                 keptBy(logins),
                 logins.isEmpty() ? List.of() : expired,
                 sendsCookies,
-                starts);
+                starts,
+                environment);
     }
 
     private static List<String> before(String name, List<String> operations) {

@@ -142,6 +142,30 @@ final class FlowsTest {
     }
 
     @Test
+    void requestsUseVariablesOfDotEnvAsData() throws Exception {
+        Files.writeString(directory.resolve(".env"), "FLOWS_PASSWORD='a&b {key}'\r\n");
+        String description =
+                """
+                http: {env: [FLOWS_PASSWORD]}
+                operations:
+                  login: {at: session, http: POST /login, form: {password: "{FLOWS_PASSWORD}"}}
+                  buy: {http: POST /orders, body: {password: "{FLOWS_PASSWORD}"}}
+                """;
+        YamlSystem system = system(description);
+        invoke(system, 1, BUY, "200", "200");
+
+        assertThat(requests)
+                .containsExactly(
+                        "POST /login password=a%26b%20%7Bkey%7D",
+                        "POST /orders {\"password\":\"a&b {key}\"}");
+        assertThat(system.configuration()).contains(Map.entry("FLOWS_PASSWORD", "a&b {key}"));
+        assertThatThrownBy(() -> system(description.replace("\"{", "\"${")))
+                .hasMessageContaining("would send the dollar sign");
+        assertThatThrownBy(() -> system(description.replace("FLOWS", "UNSET")))
+                .hasMessageContaining("UNSET_PASSWORD is neither in the environment nor");
+    }
+
+    @Test
     void aSessionBelongsToAClientAndOutlivesItsProcesses() throws Exception {
         YamlSystem system = system(LOGIN + "  buy: {http: POST /orders}");
         invoke(system, 1, BUY, "201", token("a"), "drop");
