@@ -151,11 +151,16 @@ record TimelineRows(List<String> nodes, List<Row> rows, List<String> leftOut) {
     }
 
     private static Stream<Row> faults(ReportedRun run) {
+        // The list has the operations of each violated check, and not only of the one that was
+        // visible first.
+        long lastEvidenceNanos =
+                run.judgement().violated().stream()
+                        .mapToLong(finding -> run.visible(Findings.evidence(finding).getFirst()))
+                        .max()
+                        .orElse(Long.MIN_VALUE);
         List<Row> rows = new ArrayList<>();
         for (Timeline.Strike strike : run.timeline.strikes()) {
-            boolean evidence =
-                    strike.skipped() == null
-                            && isMeanwhile(run, strike.fromNanos(), Long.MAX_VALUE);
+            boolean evidence = strike.skipped() == null && strike.fromNanos() <= lastEvidenceNanos;
             String probes =
                     Objects.requireNonNullElse(
                             strike.skipped(), String.join("; ", strike.evidence()));

@@ -92,7 +92,9 @@ public record Browser(Path program) {
             throw new AssertionError("the browser did not finish: " + Files.readString(log));
         }
         String drawn = Files.readString(dom);
-        assertThat(drawn).contains("data-drawn=\"true\"");
+        assertThat(drawn)
+                .as("the browser exited with %s: %s", process.exitValue(), Files.readString(log))
+                .contains("data-drawn=\"true\"");
         return new Opened(
                 drawn,
                 Files.readString(log).lines().filter(line -> line.contains(":CONSOLE")).toList());
