@@ -286,7 +286,7 @@ public final class Section {
     Optional<Duration> duration(String key) {
         return optionalText(key)
                 .map(typed -> {
-                    if (!typed.matches("\\d{1,6} ?(ms|s|m)")) {
+                    if (!typed.matches("\\d{1,6} ?(ms|s|m|h)")) {
                         problem(
                                 key,
                                 "%s must be a duration such as 500ms, 30s or 2m, not \"%s\""
@@ -294,9 +294,12 @@ public final class Section {
                         return Duration.ZERO;
                     }
                     long number = Long.parseLong(typed.replaceAll("\\D", ""));
-                    return typed.endsWith("ms")
-                            ? Duration.ofMillis(number)
-                            : Duration.ofSeconds(typed.endsWith("m") ? 60 * number : number);
+                    return switch (typed.replaceAll("[\\d ]", "")) {
+                        case "ms" -> Duration.ofMillis(number);
+                        case "s" -> Duration.ofSeconds(number);
+                        case "m" -> Duration.ofMinutes(number);
+                        default -> Duration.ofHours(number);
+                    };
                 });
     }
 

@@ -277,4 +277,10 @@ final class OperationsTest {
                 .hasMessageEndingWith(
                         ":4: register needs cas under operations; if the system has no cas, add  lacks: [cas]");
     }
+
+    @Test
+    void aDurationCanBeInHours() throws IOException {
+        TestedSystem system = system("settle: 2h\noperations: {order: {http: POST /orders}}");
+        assertThat(system.ownLoad("operations").orElseThrow().settle()).hasHours(2);
+    }
 }
