@@ -32,10 +32,15 @@ final class KnownSystems {
             return SIMULATED.computeIfAbsent(name, Systems::named);
         }
         try {
-            return new File(name).isFile() ? describedIn(name) : Systems.named(name);
+            return isFile(name) ? describedIn(name) : Systems.named(name);
         } catch (IOException e) {
             return Systems.named(name); // It says what is wrong.
         }
+    }
+
+    /// A plain word is the name of a system, even if the working directory has a file of that name, such as the program `etcd`.
+    static boolean isFile(String system) {
+        return !system.matches("[\\w-]+") && new File(system).isFile();
     }
 
     private static Optional<TestedSystem> describedIn(String file) throws IOException {

@@ -147,9 +147,8 @@ public record Scenario(
 
     /// The same scenario for a process in another directory.
     public Scenario fromAnywhere() {
-        Path description = Path.of(spec.system());
-        return description.toFile().isFile()
-                ? of(description.toAbsolutePath().normalize().toString())
+        return KnownSystems.isFile(spec.system())
+                ? of(Path.of(spec.system()).toAbsolutePath().normalize().toString())
                 : this;
     }
 
