@@ -93,6 +93,11 @@ public record SearchSummary(
     private Optional<String> whyTooLittleWasTested() {
         int valid = count(ExitCode.VALID);
         int decided = valid + count(ExitCode.VIOLATED);
+        if (decided < FEWEST_VALID && decided == tries()) {
+            return Optional.of(
+                    "a verdict needs at least %s tries, but only %s finished: resume the search, or give it a longer --budget"
+                            .formatted(FEWEST_VALID, decided));
+        }
         if (decided < FEWEST_VALID || 2 * decided < tries()) {
             return Optional.of(
                     "only %s of %s tries are valid: %s"
