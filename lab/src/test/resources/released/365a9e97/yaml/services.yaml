@@ -1,0 +1,9 @@
+name: shop
+services:
+  redis: {start: [redis-server, --protected-mode, "no"], ports: [6379]}
+  api: {start: [node, api.js], count: 2, ports: {client: 8000}, after: [redis]}
+  worker: {start: [node, worker.js], after: [redis]}
+operations:
+  order: {http: "POST /products/{key}/orders", body: {order: "{value}"}, fail: [409]}
+  payments: {http: "GET /products/{key}/payments", at: end}
+checks: {sales: [node, check.js]}
