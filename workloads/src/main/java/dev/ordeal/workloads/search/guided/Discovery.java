@@ -1,16 +1,24 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.results.record.RecordException;
+import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.regression.RegressionFile;
+import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.triage.Triaged;
 import dev.ordeal.workloads.triage.Violation;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A bug that a search has found.
@@ -64,6 +72,19 @@ public record Discovery(
                 ? sentence
                 : "after a power failure of %1$s: %2$s (if you accept that, write  tolerates: {\"power:%1$s\": false})"
                         .formatted(withoutPower.getFirst(), sentence);
+    }
+
+    /// Reads the bug from the record, for a finding without a signature. Empty if the record is gone or damaged; the search then reports
+    /// the bug once more.
+    Optional<BugId> recordedBug(Path results, String system) {
+        RunDirectory record =
+                new RunDirectory(results.resolve("runs").resolve(Path.of(run).getFileName()));
+        try {
+            Scenario plan = RegressionFile.read(record.plan(), stored -> system).plan();
+            return BugId.first(plan, VerdictJson.read(record.verdict()));
+        } catch (RecordException | UncheckedIOException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     /// Its id and title.

@@ -22,9 +22,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /// `ordeal explore` as a library: runs [GuidedPlans] in a [Search], writes the [Journal], and triages violations. It prints nothing.
 public final class Exploration {
@@ -57,6 +59,7 @@ public final class Exploration {
     private final SearchPageWriter page;
     private final Tally tally = new Tally();
     private final SeenBugs seenBugs = new SeenBugs();
+    private final Set<Signature> foundByEarlierRelease = new HashSet<>();
     private final Cancellation interrupt = new Cancellation();
     private final double earlierCpuSeconds = ProcessorTime.ofEndedChildren();
     private long lastNewNanos = System.nanoTime();
@@ -80,14 +83,23 @@ public final class Exploration {
         }
         journal.replay(line -> {
             learn(line);
-            line.discoveries().stream()
-                    .map(Discovery::signature)
-                    .filter(Objects::nonNull)
-                    .filter(signature -> signature.needs().isPresent())
-                    .forEach(signature ->
-                            seenBugs.add(BugId.of(signature), BugId.of(signature), signature));
+            line.discoveries().forEach(this::remember);
         });
         nextIndex = plans.tries();
+    }
+
+    /// Keeps a resumed search from reporting a finding again.
+    private void remember(Discovery earlier) {
+        Signature signature = earlier.signature();
+        if (signature == null) {
+            earlier.recordedBug(results, space.base().system())
+                    .ifPresent(bug -> {
+                        seenBugs.add(bug, bug, bug.toSignature());
+                        foundByEarlierRelease.add(bug.toSignature());
+                    });
+        } else if (signature.needs().isPresent()) {
+            seenBugs.add(BugId.of(signature), BugId.of(signature), signature);
+        }
     }
 
     /// Searches. Call it once.
@@ -199,7 +211,8 @@ public final class Exploration {
                 return seen.doubted("a violation was not repeated in a new process");
             }
             seenBugs.add(suspect, found.violation().bug(), found.signature());
-            if (!tally.hasFound(found.signature())) {
+            if (!tally.hasFound(found.signature())
+                    && !foundByEarlierRelease.contains(found.signature())) {
                 discoveries.add(Discovery.of(nextIndex, found, cpuSeconds));
             }
             if (found instanceof Confirmed confirmed) {
