@@ -5,23 +5,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.cli.Main;
+import dev.ordeal.workloads.cli.run.ExploreCommand;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.guided.Discovery;
+import dev.ordeal.workloads.search.guided.Exploration;
+import dev.ordeal.workloads.search.guided.Journal;
+import dev.ordeal.workloads.search.guided.SearchSummary;
+import dev.ordeal.workloads.search.guided.Space;
+import dev.ordeal.workloads.triage.KnownBugs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,7 +76,7 @@ final class ReleasedFilesTest {
 
     /// The plans have a strike for each variant of each fault of their time, with the chosen nodes.
     @ParameterizedTest
-    @CsvSource({"1741c1c, 37, 37", "a182eaa1, 43, 37", "e6e91d45, 50, 45"})
+    @CsvSource({"1741c1c, 37, 37", "a182eaa1, 43, 37", "e6e91d45, 50, 45", "365a9e97, 50, 50"})
     void opensPlansWithEveryFault(String release, int strikes, int resolved) throws IOException {
         Scenario scenario =
                 PlanJson.read(Files.readString(FILES.resolve(release).resolve("plan.json")));
@@ -72,6 +85,57 @@ final class ReleasedFilesTest {
         assertThat(all).filteredOn(strike -> strike.course() != null).hasSize(resolved);
         assertThat(scenario.plan().arrivals()).hasSize(2);
         assertThat(PlanJson.read(PlanJson.write(scenario))).isEqualTo(scenario);
+    }
+
+    @Test
+    void opensTriggersAndTiming() throws IOException {
+        Scenario scenario = PlanJson.read(Files.readString(FILES.resolve("365a9e97/plan.json")));
+        Trigger fsync = new Trigger("fsync wal", 2, true);
+        assertThat(scenario.plan().strikes().stream().map(Strike::trigger).filter(Objects::nonNull))
+                .startsWith(
+                        fsync,
+                        fsync.delayed(5000),
+                        fsync.atDiskCall(3),
+                        fsync.ofStart(),
+                        fsync.ofRelay());
+        var timing = Objects.requireNonNull(scenario.timing());
+        assertThat(timing.latencyNanos()).isEqualTo(55_630_081);
+        assertThat(timing.syncNanos()).isEqualTo(104_600);
+        assertThat(timing.branches()).hasSize(1);
+        assertThat(scenario.disk()).hasToString("strict");
+    }
+
+    /// The name of a journal has a hash of the options, in the order in which the command declares them.
+    @Test
+    void findsAndOpensTheJournalOfASearch() throws Exception {
+        Path results = copy("365a9e97/programs/night");
+        Space space =
+                explore(FILES + "/365a9e97/programs/store/ordeal.yaml")
+                        .space(ReleasedProjectIT.SEED);
+        Path directory = explore("store/ordeal.yaml").journalDirectory(space, results);
+        assertThat(directory).isDirectory();
+
+        try (Journal journal = Journal.resume(directory, space.base(), out::write)) {
+            SearchSummary summary =
+                    new Exploration(
+                                    space,
+                                    journal,
+                                    results,
+                                    new KnownBugs(List.of()),
+                                    finding -> true)
+                            .run(new Threads(), Duration.ofDays(1), Duration.ZERO, 4);
+            assertThat(summary.tries()).isEqualTo(4);
+            assertThat(summary.discoveries())
+                    .extracting(Discovery::cause)
+                    .containsExactly(
+                            "linearizable register: stale read",
+                            "linearizable register: contradicting reads");
+        }
+    }
+
+    private static ExploreCommand explore(String system) {
+        String[] arguments = (ReleasedProjectIT.SEARCH + " --system " + system).split(" ");
+        return Main.commandLine().parseArgs(arguments).asCommandLineList().getLast().getCommand();
     }
 
     @ParameterizedTest
@@ -94,16 +158,17 @@ final class ReleasedFilesTest {
         assertThat(out.toString()).contains("VIOLATED");
     }
 
-    /// [ReleasedPlansIT] replays them.
+    /// [ReleasedPlansIT] and [ReleasedProjectIT] replay them.
     @ParameterizedTest
     @CsvSource({
-        "virtual, 1, stale read of k1",
-        "one-jvm, 1, stale read of k1",
-        "virtual-power, 0, 36 operations on 1 key are linearizable"
+        "e6e91d45, virtual, 1, stale read of k1",
+        "e6e91d45, one-jvm, 1, stale read of k1",
+        "e6e91d45, virtual-power, 0, 36 operations on 1 key are linearizable",
+        "365a9e97, night/runs/20261230-225943-my-store-register-partition, 1, stale read of k1"
     })
-    void judgesAndVerifiesRecordsOfVirtualTime(String run, int exitCode, String sentence)
-            throws IOException {
-        String record = copy("e6e91d45/programs/" + run).toString();
+    void judgesAndVerifiesRecordsOfVirtualTime(
+            String release, String run, int exitCode, String sentence) throws IOException {
+        String record = copy(release + "/programs/" + run).toString();
         assertThat(ordeal("verify", record)).as("%s", out).isZero();
         out.getBuffer().setLength(0);
         assertThat(ordeal("check", record)).as("%s", out).isEqualTo(exitCode);
@@ -155,7 +220,10 @@ final class ReleasedFilesTest {
         "e6e91d45, store",
         "e6e91d45, members",
         "e6e91d45, go-store",
-        "e6e91d45, java-store"
+        "e6e91d45, java-store",
+        "365a9e97, consul",
+        "365a9e97, explored",
+        "365a9e97, http-register"
     })
     void opensDescriptionsOfSystems(String release, String name) {
         Path description = FILES.resolve(release + "/yaml/" + name + ".yaml");
@@ -163,9 +231,27 @@ final class ReleasedFilesTest {
         assertThat(system.claims().of("register")).contains("linearizable");
     }
 
+    /// Where a page showed only operations or tests, the file adds the services of the shop.
+    @ParameterizedTest
+    @CsvSource({
+        "programs/shop/ordeal.yaml, operations, redis api worker",
+        "programs/wallet/ordeal.yaml, tests, db api",
+        "yaml/services.yaml, operations, redis api worker",
+        "yaml/http.yaml, operations, redis api worker",
+        "yaml/sql.yaml, operations, redis api worker",
+        "yaml/tests.yaml, tests, redis api worker"
+    })
+    void opensDescriptionsWithServices(String file, String workload, String services) {
+        TestedSystem system = Systems.named(FILES + "/365a9e97/" + file).orElseThrow();
+        assertThat(system.claims().of(workload)).isPresent();
+        assertThat(system.services(1).all())
+                .extracting(Service::name)
+                .containsExactly(services.split(" "));
+    }
+
     /// Scripts use these commands and options, also the old names of some. A `=` means that the option takes a value.
     @ParameterizedTest
-    @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45"})
+    @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45", "365a9e97"})
     void everyCommandAndOptionIsStillThere(String release) throws IOException {
         Set<String> now = new TreeSet<>();
         addOptions(Main.commandLine(), "ordeal", now);
@@ -189,7 +275,7 @@ final class ReleasedFilesTest {
     /// Programs read what `check --json` prints. Every check has an input, and what each release printed for it: no key is gone, and
     /// what nights remember is the same.
     @ParameterizedTest
-    @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45"})
+    @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45", "365a9e97"})
     void printsEveryKeyOfEveryCheck(String release) throws IOException {
         Path checks = copy("checks");
         List<String> inputs = Files.readAllLines(checks.resolve("arguments.txt"));

@@ -35,7 +35,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /// Runs the code on the pages of earlier releases, as those builds compiled it: who copied it has a jar that goes on working. `pages.jar` has
-/// the classes, and their sources are beside it.
+/// the classes, and their sources are beside it. The pages of `365a9e97` compile to the same classes as those of `e6e91d45`.
 @ParameterizedClass
 @ValueSource(strings = {"a182eaa1", "437e636e", "e6e91d45"})
 @Tag("landing")

@@ -39,8 +39,10 @@ final class ReleasedPlansIT {
                 .containsPattern(verdict)
                 .endsWith("exit code " + exitCode);
 
-        Path released = PROGRAMS.resolve(run);
-        Path replayed = results.resolve("latest");
+        assertSameStrikesAndOperations(results.resolve("latest"), PROGRAMS.resolve(run));
+    }
+
+    static void assertSameStrikesAndOperations(Path replayed, Path released) throws IOException {
         assertThat(strikes(replayed)).isNotEmpty().isEqualTo(strikes(released));
         assertThat(arrivals(replayed)).isNotEmpty().isEqualTo(arrivals(released));
     }

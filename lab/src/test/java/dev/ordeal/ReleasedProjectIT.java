@@ -1,0 +1,80 @@
+package dev.ordeal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.ordeal.virtual.kernel.Requirements;
+import dev.ordeal.virtual.kernel.host.FileTrees;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A user upgrades from `365a9e97`, and keeps the examples of that release and the results that it stored.
+@Tag("nightly")
+final class ReleasedProjectIT {
+    /// The search in `suite.yaml`, without its system.
+    static final String SEARCH =
+            "explore register --faults partition:one --pace 2s,100ms --nodes 3 --clients 9 --keys 1 --rate 30 --time 3s --timeout 400ms --shrink 0s";
+
+    /// The seed that the stored night gave that search.
+    static final long SEED = 2026120100000001L;
+
+    @TempDir private Path directory;
+
+    private Path project() {
+        return directory.resolve("project");
+    }
+
+    private String ordeal(String arguments) throws IOException, InterruptedException {
+        return NewJvm.ordeal(project(), List.of(arguments.split(" ")));
+    }
+
+    @BeforeEach
+    void copyTheProject() throws IOException {
+        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        FileTrees.copy(
+                Path.of("src/test/resources/released/365a9e97/programs"), project(), file -> false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "night/runs/20261230-225943-my-store-register-partition, 1, VIOLATED: .*stale read of k1",
+        "triggers, 0, VALID: every check holds",
+        "shop-run, 0, VALID: every check holds: .*sales"
+    })
+    void aPlanMeansWhatItMeant(String run, int exitCode, String verdict) throws Exception {
+        assertThat(ordeal("replay " + run + "/plan.json"))
+                .containsPattern(verdict)
+                .endsWith("exit code " + exitCode);
+        ReleasedPlansIT.assertSameStrikesAndOperations(
+                project().resolve("results/latest"), project().resolve(run));
+    }
+
+    @Test
+    void aResumedSearchReportsItsFindingsOnce() throws Exception {
+        assertThat(
+                        ordeal(
+                                SEARCH
+                                        + " --system store/ordeal.yaml --results night --resume --keep-going --tries 6 --seed "
+                                        + SEED))
+                .contains("Tries: 6", " causes; try 1: ")
+                .containsOnlyOnce("linearizable register: stale read")
+                .endsWith("exit code 1");
+    }
+
+    /// Its search may also find other anomalies, which are new.
+    @Test
+    void theNextNightKnowsTheFindings() throws Exception {
+        assertThat(
+                        ordeal(
+                                "nightly suite.yaml --budget 3m --date 2026-12-02 --revision two --results night"))
+                .contains("KNOWN a2bbb2c1cb", "KNOWN c9e11faba4")
+                .doesNotContainPattern("NEW .*(stale read|contradicting reads)");
+    }
+}
