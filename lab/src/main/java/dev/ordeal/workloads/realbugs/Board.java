@@ -119,6 +119,7 @@ public record Board(
         }
         page.append("\nThe latest run was on ").append(machine).append(".\n");
         page.append(ExploredResult.section(explored));
+        page.append(ApplicationTable.section(explored));
         page.append("\n## Runs with chosen faults\n");
         for (RealBug bug : RealBugs.ALL) {
             of(bug).ifPresent(result -> page.append(details(bug, result)));

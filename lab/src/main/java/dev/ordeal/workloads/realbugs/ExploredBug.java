@@ -1,6 +1,10 @@
 package dev.ordeal.workloads.realbugs;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A real bug that `ordeal explore` is to find without being told where.
@@ -15,7 +19,19 @@ public record ExploredBug(
         String workload,
         String symptom,
         Release faulty,
-        @Nullable Release control) {
+        @Nullable Release control,
+        Evidence evidence) {
+    ExploredBug(
+            String id,
+            String what,
+            String thread,
+            String workload,
+            String symptom,
+            Release faulty,
+            @Nullable Release control) {
+        this(id, what, thread, workload, symptom, faulty, control, Evidence.symptomOnly(""));
+    }
+
     /// A version of a system.
     public record Release(String system, String version) {
         @Override
@@ -27,7 +43,7 @@ public record ExploredBug(
     private static final String ETCD = "https://github.com/etcd-io/etcd/issues/";
     private static final String ZOOKEEPER = "https://issues.apache.org/jira/browse/ZOOKEEPER-";
 
-    public static final List<ExploredBug> ALL =
+    static final List<ExploredBug> OF_STORES =
             List.of(
                     new ExploredBug(
                             "etcd-20418",
@@ -94,6 +110,15 @@ public record ExploredBug(
                             "lost write",
                             new Release("redis", "6.2.6"),
                             new Release("redis", "7.0.0")));
+
+    public static List<ExploredBug> all() {
+        return Stream.concat(OF_STORES.stream(), ApplicationBugs.ALL.stream()).toList();
+    }
+
+    /// Whether the violation with this symptom and this record is this bug.
+    boolean explains(String seenSymptom, Path run) throws IOException {
+        return Pattern.compile(symptom).matcher(seenSymptom).find() && evidence.isIn(run);
+    }
 
     private static Release etcd(String version) {
         return new Release("etcd", version);

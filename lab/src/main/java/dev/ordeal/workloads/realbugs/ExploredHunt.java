@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /// Runs `ordeal explore` on both versions of bugs. Rows with the same version and workload share their searches.
 public final class ExploredHunt {
@@ -19,15 +18,17 @@ public final class ExploredHunt {
     private final Class<?> ordeal;
     private final Path results;
     private final Path programs;
+    private final long maxTries;
 
     /// Prepares for hunts.
     ///
     /// @param ordeal the main class of the command line
     /// @param programs has a directory `SYSTEM-VERSION/bin` for versions that are not on the `PATH`
-    public ExploredHunt(Class<?> ordeal, Path results, Path programs) {
+    public ExploredHunt(Class<?> ordeal, Path results, Path programs, long maxTries) {
         this.ordeal = ordeal;
         this.results = results;
         this.programs = programs;
+        this.maxTries = maxTries;
     }
 
     /// Hunts a bug.
@@ -70,6 +71,6 @@ public final class ExploredHunt {
                                         key.release,
                                         key.workload,
                                         key.seed))
-                .until(Pattern.compile(bug.symptom()), time);
+                .until(bug, time, maxTries);
     }
 }

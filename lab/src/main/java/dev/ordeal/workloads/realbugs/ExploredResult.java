@@ -18,7 +18,15 @@ public record ExploredResult(String bug, List<Hunt> faulty, @Nullable Hunt contr
     ///
     /// @param cpuSeconds until the symptom showed, or else until the end
     /// @param others the causes of other violations
-    public record Hunt(long seed, boolean found, long cpuSeconds, int tries, List<String> others) {
+    /// @param undecided the tries without a verdict; null in the results of earlier releases
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Hunt(
+            long seed,
+            boolean found,
+            long cpuSeconds,
+            int tries,
+            List<String> others,
+            @Nullable Integer undecided) {
         String text() {
             return found ? cpuSeconds + " s" : "not in " + cpuSeconds + " s";
         }
@@ -65,7 +73,7 @@ A row runs only if `--rows` names it. Old versions of etcd and Redis, which cond
 |---|---|---|---|---|---|---|
 """);
         List<String> notRun = new ArrayList<>();
-        for (ExploredBug bug : ExploredBug.ALL) {
+        for (ExploredBug bug : ExploredBug.OF_STORES) {
             ExploredResult result =
                     results.stream()
                             .filter(known -> known.bug.equals(bug.id()))

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,7 +32,7 @@ final class ResumedSearch {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// @param symptom the number of nodes and the cause: `3 nodes, linearizable register: stale read`
-    private record Finding(String symptom, long cpuSeconds, int tries) {}
+    private record Finding(String symptom, Path run, long cpuSeconds, int tries) {}
 
     private final Class<?> ordeal;
     private final Path results;
@@ -43,6 +44,8 @@ final class ResumedSearch {
     private Duration spent = Duration.ZERO;
     private long cpuSeconds;
     private int tries;
+    private int undecided;
+    private List<String> systemOptions = List.of();
 
     ResumedSearch(
             Class<?> ordeal,
@@ -59,23 +62,27 @@ final class ResumedSearch {
         this.seed = seed;
     }
 
-    /// Goes on until it has shown a symptom, or has had this time in all.
-    Hunt until(Pattern symptom, Duration time) throws IOException {
+    /// Goes on until it has shown a bug, or has had this time or these tries in all.
+    Hunt until(ExploredBug bug, Duration time, long maxTries) throws IOException {
         List<String> others = new ArrayList<>();
-        while (others.size() < findings.size() || goOn(time.minus(spent).toSeconds())) {
+        while (others.size() < findings.size() || goOn(time.minus(spent).toSeconds(), maxTries)) {
             Finding next = findings.get(others.size());
-            if (symptom.matcher(next.symptom).find()) {
-                return new Hunt(seed, true, next.cpuSeconds, next.tries, others);
+            if (bug.explains(next.symptom, next.run)) {
+                return new Hunt(seed, true, next.cpuSeconds, next.tries, others, undecided);
             }
             others.add(next.symptom);
         }
-        return new Hunt(seed, false, cpuSeconds, tries, others);
+        return new Hunt(seed, false, cpuSeconds, tries, others, undecided);
     }
 
     /// @return whether it has a new finding
-    private boolean goOn(long seconds) throws IOException {
-        if (seconds <= 0) {
+    private boolean goOn(long seconds, long maxTries) throws IOException {
+        if (seconds <= 0 || tries >= maxTries) {
             return false;
+        }
+        if (systemOptions.isEmpty()) {
+            // Before the clocks start, because it may install packages.
+            systemOptions = system(directory());
         }
         long beganNanos = System.nanoTime();
         ProcessorTime began = ProcessorTime.used();
@@ -87,15 +94,19 @@ final class ResumedSearch {
                                 "--json",
                                 "--shrink=0s",
                                 "--seed=" + seed,
+                                "--tries=" + maxTries,
                                 "--budget=" + seconds + "s"));
         if (tries > 0) {
             arguments.add("--resume");
         }
         JsonNode summary = explore(arguments);
         tries = summary.path("tries").asInt();
+        JsonNode verdicts = summary.path("results");
+        undecided = tries - verdicts.path("VALID").asInt() - verdicts.path("VIOLATED").asInt();
         JsonNode discovery = summary.path("discoveries").path(findings.size());
         if (discovery.isObject()) {
-            Path plan = new RunDirectory(Path.of(discovery.path("run").asText())).plan();
+            Path run = Path.of(discovery.path("run").asText());
+            Path plan = new RunDirectory(run).plan();
             int nodes = PlanJson.read(Files.readString(plan)).spec().nodes();
             findings.add(
                     new Finding(
@@ -105,6 +116,7 @@ final class ResumedSearch {
                                     + (discovery.path("hasPowerFailure").asBoolean()
                                             ? ", with a power failure"
                                             : ""),
+                            run,
                             cpuSeconds + discovery.path("cpuSeconds").asLong(),
                             tries));
         }
@@ -113,13 +125,15 @@ final class ResumedSearch {
         return discovery.isObject();
     }
 
+    private Path directory() throws IOException {
+        return Files.createDirectories(results.resolve(release.system() + "-" + release.version()));
+    }
+
     private JsonNode explore(List<String> arguments) throws IOException {
-        Path directory =
-                Files.createDirectories(
-                        results.resolve(release.system() + "-" + release.version()));
+        Path directory = directory();
         Path log = directory.resolve("explore.log");
         String[] words =
-                Stream.of(arguments, system(directory), List.of("--results", directory.toString()))
+                Stream.of(arguments, systemOptions, List.of("--results", directory.toString()))
                         .flatMap(List::stream)
                         .toArray(String[]::new);
         List<String> command = new ArrayList<>(Launch.java(ordeal, words).command());
@@ -152,6 +166,11 @@ final class ResumedSearch {
     }
 
     private List<String> system(Path directory) throws IOException {
+        Optional<Application> application = Application.named(release.system());
+        if (application.isPresent()) {
+            return List.of(
+                    "--system", application.get().install(release.version(), programs).toString());
+        }
         return switch (release.system()) {
             case "etcd" -> List.of("--system", "etcd");
             case "redis" ->

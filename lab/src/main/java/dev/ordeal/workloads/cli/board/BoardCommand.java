@@ -5,6 +5,7 @@ import dev.ordeal.workloads.cli.night.BugSearch;
 import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.realbugs.Application;
 import dev.ordeal.workloads.realbugs.Board;
 import dev.ordeal.workloads.realbugs.ExploredBug;
 import dev.ordeal.workloads.realbugs.ExploredHunt;
@@ -14,6 +15,7 @@ import dev.ordeal.workloads.realbugs.RealBugHunt;
 import dev.ordeal.workloads.realbugs.RealBugs;
 import dev.ordeal.workloads.realbugs.Result;
 import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.session.Program;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -123,12 +126,29 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
             paramLabel = "DIR",
             defaultValue = "programs",
             description =
-                    "A directory with old versions that are not on the PATH, as in DIR/etcd-3.4.16/bin. Default: ${DEFAULT-VALUE}.")
+                    "A directory with old versions that are not on the PATH, as in DIR/etcd-3.4.16/bin. Applications are installed there. Default: ${DEFAULT-VALUE}.")
     private Path programs;
+
+    @Option(
+            names = "--tries",
+            paramLabel = "N",
+            description = "The maximum number of tries of each search by ordeal explore.")
+    private long maxTries = Long.MAX_VALUE;
+
+    @Option(
+            names = "--install",
+            paramLabel = "VERSION",
+            description =
+                    "Only install this version of one row's application, and print the command that searches it.")
+    private @Nullable String versionToInstall;
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
+        WrongArgument.when(maxTries < 1, "--tries must be at least 1");
         Searches searches = new Searches();
+        if (versionToInstall != null) {
+            return install(versionToInstall);
+        }
         List<Result> now = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
             var done = new ExecutorCompletionService<Result>(threads);
@@ -140,7 +160,7 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
             }
         }
         List<ExploredResult> explored = new ArrayList<>();
-        for (ExploredBug bug : ExploredBug.ALL) {
+        for (ExploredBug bug : ExploredBug.all()) {
             if (only.contains(bug.id())) {
                 explored.add(searches.explore(bug));
             }
@@ -162,6 +182,37 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
         return found == hunted ? 0 : 2;
     }
 
+    private int install(String version) {
+        WrongArgument.when(
+                !version.matches("\\d+\\.\\d[\\w.-]*"),
+                "--install needs a version such as 1.2.3, not \"%s\"",
+                version);
+        Application application =
+                ExploredBug.all().stream()
+                        .filter(bug -> only.equals(List.of(bug.id())))
+                        .findFirst()
+                        .flatMap(bug -> Application.named(bug.faulty().system()))
+                        .orElseThrow(() ->
+                                new WrongArgument(
+                                        "--install needs --rows with one bug of an application"));
+        try {
+            Path description = application.install(version, programs);
+            command.commandLine()
+                    .getOut()
+                    .println(
+                            Program.command(
+                                    List.of(
+                                            "explore",
+                                            "operations",
+                                            "--system",
+                                            description.toString())));
+            return 0;
+        } catch (IOException e) {
+            command.commandLine().getErr().println("not installed: " + e.getMessage());
+            return 2;
+        }
+    }
+
     @Override
     public List<String> choosing(List<String> subjects) {
         String rows = String.join(",", subjects);
@@ -177,7 +228,7 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
     @Override
     public BugSearch inParts() throws IOException {
         WrongArgument.when(
-                ExploredBug.ALL.stream().anyMatch(bug -> only.contains(bug.id())),
+                ExploredBug.all().stream().anyMatch(bug -> only.contains(bug.id())),
                 "in a suite, a row for ordeal explore is a campaign of the kind explore");
         return new Searches();
     }
@@ -187,7 +238,8 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
         private final Path file = page == null ? results.resolve("real-bugs.md") : page;
         private final Path json = Path.of(file.toString().replaceFirst("(\\.md)?$", ".json"));
         private final ExploredHunt untold =
-                new ExploredHunt(command.root().userObject().getClass(), results, programs);
+                new ExploredHunt(
+                        command.root().userObject().getClass(), results, programs, maxTries);
         private Board board;
 
         Searches() throws IOException {
@@ -195,7 +247,7 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
                     new Choices(() ->
                             Stream.concat(
                                             RealBugs.ALL.stream().map(RealBug::id),
-                                            ExploredBug.ALL.stream().map(ExploredBug::id))
+                                            ExploredBug.all().stream().map(ExploredBug::id))
                                     .toList());
             only.forEach(id -> rows.require("row", id));
             board = earlier(json);

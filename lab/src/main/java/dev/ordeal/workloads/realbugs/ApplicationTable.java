@@ -1,0 +1,98 @@
+package dev.ordeal.workloads.realbugs;
+
+import dev.ordeal.workloads.realbugs.ExploredBug.Release;
+import dev.ordeal.workloads.realbugs.ExploredResult.Hunt;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The section of the board's page about the [ApplicationBugs].
+final class ApplicationTable {
+    private static final String INTRODUCTION =
+"""
+
+## Bugs of applications
+
+These are searched by `ordeal explore operations --system …`, with no fault named and with the programs' default timers. A library runs inside
+a small service. We knew each bug when we wrote the services, operations and checks, which are in `lab/src/main/resources/benchmarks/released`.
+Times are CPU seconds, one for each seed. A short search that found nothing says little, also about a control.
+
+`./ordeal real-bugs --rows ID` installs both versions from npm or Maven Central, and searches them. The rows need Node.js 20, and some need Redis,
+Debian's PostgreSQL or a JDK. With `--install VERSION` it only installs that version, and prints the command that searches it.
+
+| row | problem | a violation counts if | affected | result | control | result of control |
+|---|---|---|---|---|---|---|
+""";
+
+    private ApplicationTable() {}
+
+    static String section(List<ExploredResult> results) {
+        StringBuilder page = new StringBuilder(INTRODUCTION);
+        StringBuilder others = new StringBuilder();
+        for (ExploredBug bug : ApplicationBugs.ALL) {
+            ExploredResult result =
+                    results.stream()
+                            .filter(stored -> stored.bug().equals(bug.id()))
+                            .findFirst()
+                            .orElse(new ExploredResult(bug.id(), List.of(), null));
+            Release control = Objects.requireNonNull(bug.control());
+            List<Hunt> controlHunts = Stream.ofNullable(result.control()).toList();
+            page.append(
+                    "| [%s](%s) | %s | %s | %s | %s | %s | %s |\n"
+                            .formatted(
+                                    bug.id(),
+                                    bug.thread(),
+                                    bug.what(),
+                                    bug.evidence().words(),
+                                    bug.faulty().version(),
+                                    cell(result.faulty(), "**found**"),
+                                    control.version(),
+                                    cell(controlHunts, "**ALARM**")));
+            others.append(otherViolations(bug, bug.faulty(), result.faulty()));
+            others.append(otherViolations(bug, control, controlHunts));
+        }
+        if (!others.isEmpty()) {
+            page.append("\nThe searches also reported these violations, which do not count:\n\n")
+                    .append(others);
+        }
+        return page.toString();
+    }
+
+    private static String cell(List<Hunt> hunts, String ifFound) {
+        return hunts.isEmpty()
+                ? "not searched"
+                : hunts.stream()
+                        .map(hunt -> outcome(hunt, ifFound))
+                        .collect(Collectors.joining("; "));
+    }
+
+    private static String outcome(Hunt hunt, String ifFound) {
+        String effort =
+                "%s s, %s %s"
+                        .formatted(
+                                hunt.cpuSeconds(),
+                                hunt.tries(),
+                                hunt.tries() == 1 ? "try" : "tries");
+        if (hunt.found()) {
+            return ifFound + " after " + effort;
+        }
+        int undecided = Objects.requireNonNullElse(hunt.undecided(), 0);
+        return "not found in "
+                + effort
+                + (undecided == 0 ? "" : " (" + undecided + " without a verdict)");
+    }
+
+    private static String otherViolations(ExploredBug bug, Release release, List<Hunt> hunts) {
+        return hunts.stream()
+                .flatMap(hunt -> hunt.others().stream())
+                .distinct()
+                .map(symptom ->
+                        "- `%s`, %s: %s\n"
+                                .formatted(
+                                        bug.id(),
+                                        release.version(),
+                                        symptom.replaceFirst("^\\d+ nodes, ", "")))
+                .collect(Collectors.joining());
+    }
+}
