@@ -17,13 +17,21 @@ public final class Mentions {
 
     /// Whether the text has the operation's key together with one of its values, or an id that it sent or got.
     public static boolean identifies(String text, Operation operation) {
+        boolean hasKey = hasWord(text, operation.key());
+        return values(operation).anyMatch(value -> (hasKey || isId(value)) && hasWord(text, value));
+    }
+
+    /// Whether the whole text is a value that the operation sent or got.
+    public static boolean isValueOf(String text, Operation operation) {
+        return values(operation).anyMatch(text::equals);
+    }
+
+    private static Stream<String> values(Operation operation) {
         Object result =
                 operation.result() instanceof Result.Value(Object value) && !(value instanceof List)
                         ? value
                         : null;
-        boolean hasKey = hasWord(text, operation.key());
-        return Stream.concat(scalars(operation.argument()), scalars(result))
-                .anyMatch(value -> (hasKey || isId(value)) && hasWord(text, value));
+        return Stream.concat(scalars(operation.argument()), scalars(result));
     }
 
     private static boolean isId(String value) {

@@ -85,6 +85,46 @@ final class CallPatterns {
                                 .findFirst());
     }
 
+    /// A service ended just after it had taken up an operation that was already acknowledged, as a worker does with a job.
+    Optional<String> interruptedJob(List<Timeline.Strike> strikes) {
+        return strikes.stream()
+                .filter(strike -> !strike.ending().isEmpty())
+                .flatMap(strike -> interruptedJob(strike).stream())
+                .findFirst();
+    }
+
+    private Optional<String> interruptedJob(Timeline.Strike strike) {
+        ServiceCall last =
+                calls.reversed().stream()
+                        .filter(call ->
+                                strike.nodes().contains(call.from())
+                                        && call.sentNanos() < strike.fromNanos())
+                        .findFirst()
+                        .orElse(null);
+        if (last == null || last.answeredNanos() > strike.fromNanos()) {
+            return Optional.empty();
+        }
+        return evidence.stream()
+                .filter(operation ->
+                        operation.outcome() == Outcome.OK
+                                && operation.returnedNanos() < last.answeredNanos())
+                .filter(operation ->
+                        last.operation() < 0
+                                ? Mentions.isValueOf(last.response(), operation)
+                                : last.operation() == operation.index())
+                .findFirst()
+                .map(operation ->
+                        "%s %s %s after it got %s from %s for %s, its last call. That was probably a job of %s, which had already been acknowledged."
+                                .formatted(
+                                        last.from(),
+                                        strike.ending().replace("were", "was"),
+                                        span(strike.fromNanos() - last.answeredNanos()),
+                                        quoted(last.response()),
+                                        last.to(),
+                                        quoted(last),
+                                        named(operation)));
+    }
+
     private Optional<String> givenUp(Operation operation) {
         List<ServiceCall> made = callsOf(operation);
         if (operation.outcome() == Outcome.OK

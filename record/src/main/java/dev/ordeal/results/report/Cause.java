@@ -45,7 +45,7 @@ record Cause(String lead, List<String> faults, List<String> observations) {
                                 calls.interrupted(strikes),
                                 calls.reusedConnection()
                                         .or(() -> new LocalAnswers(run).sentence(violation)),
-                                calls.repeated(strikes),
+                                calls.repeated(strikes).or(() -> calls.interruptedJob(strikes)),
                                 calls.overtaken())
                         .flatMap(Optional::stream)
                         .limit(MAX_OBSERVATIONS)

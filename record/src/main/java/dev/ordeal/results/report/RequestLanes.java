@@ -25,6 +25,7 @@ final class RequestLanes {
     private static final int MAX_CALLS_PER_LANE = 60;
     private static final int MAX_UNFOLDED = 8;
     private static final int MAX_FAULT_ROWS = 8;
+    private static final int MAX_FAULT_LINES = 2;
     private static final int MAX_REQUEST = 110;
     private static final int MAX_RESPONSE = 70;
     private static final long SLOW_NANOS = 500_000_000;
@@ -293,11 +294,15 @@ final class RequestLanes {
 
     /// The most important rows for a terminal, each indented by its lane.
     List<String> lines(int max) {
-        return rows.stream()
-                .filter(row -> row.weight != Weight.MINOR)
-                .sorted(Comparator.comparing(Row::weight))
+        // The cause lists the faults too. Of a lane, the last calls tell more than the login with
+        // which it may begin.
+        List<Row> laterFaults =
+                rows.stream().filter(row -> row.lane < 0).skip(MAX_FAULT_LINES).toList();
+        return rows.reversed().stream()
+                .filter(row -> row.weight != Weight.MINOR && !laterFaults.contains(row))
+                .sorted(Comparator.comparing(Row::weight).thenComparingInt(Row::lane))
                 .limit(max)
-                .sorted(Comparator.comparingLong(Row::atNanos))
+                .sorted(Comparator.comparingInt(rows::indexOf))
                 .map(row ->
                         Printable.line(
                                 String.format(

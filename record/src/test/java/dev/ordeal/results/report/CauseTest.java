@@ -346,4 +346,19 @@ final class CauseTest {
                 .map(RecordedLogs.Line::text)
                 .containsExactly("became leader", "stored k=7", "WARN slow disk");
     }
+
+    @Test
+    void aWorkerThatDiesWithAJobOfTheEvidenceIsNamed() throws IOException {
+        write(10, 20, "web", 7);
+        strike(50, "kill", "api");
+        read(60, 70, "web", null);
+        call(30, 40, 100, "queue", "POP jobs", "7");
+        assertThat(brief("lost write", 0, 1))
+                .contains(
+                        "api was killed 10.0 ms after it got `7` from queue for `POP jobs`",
+                        "a job of #0");
+
+        call(30, 40, 100, "queue", "POP jobs", "8");
+        assertThat(brief("lost write", 0, 1)).doesNotContain("a job of");
+    }
 }
