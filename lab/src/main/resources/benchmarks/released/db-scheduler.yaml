@@ -5,7 +5,7 @@ services:
     start: [sh, postgres.sh, "{data}"]
     ports: [5432]
   worker:
-    start: [java, -XX:TieredStopAtLevel=1, -XX:+UseSerialGC, -XX:-UsePerfData, -cp, ".:lib/*", Reports]
+    start: [java, -XX:TieredStopAtLevel=1, -XX:+UseSerialGC, -XX:-UsePerfData, -cp, "{here}:{here}/lib/*", Reports]
     count: 2
     ports: {client: 8000}
     stop_grace_period: 60m    # a report takes 45 minutes
