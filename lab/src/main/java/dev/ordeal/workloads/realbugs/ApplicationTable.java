@@ -16,7 +16,7 @@ final class ApplicationTable {
 
 These are searched by `ordeal explore operations --system …`, with no fault named and with the programs' default timers. A library runs inside
 a small service. We knew each bug when we wrote the services, operations and checks, which are in `lab/src/main/resources/benchmarks/released`.
-Times are CPU seconds, one for each seed. A short search that found nothing says little, also about a control.
+Times are CPU seconds, one for each seed. The first try has no faults, and a few tries without a find prove little, in either version.
 
 `./ordeal real-bugs --rows ID` installs both versions from npm or Maven Central, and searches them. The rows need Node.js 20, and some need Redis,
 Debian's PostgreSQL or a JDK. With `--install VERSION` it only installs that version, and prints the command that searches it.
