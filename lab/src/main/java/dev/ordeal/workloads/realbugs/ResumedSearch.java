@@ -94,8 +94,10 @@ final class ResumedSearch {
                                 "--json",
                                 "--shrink=0s",
                                 "--seed=" + seed,
-                                "--tries=" + maxTries,
                                 "--budget=" + seconds + "s"));
+        if (maxTries < Long.MAX_VALUE) {
+            arguments.add("--tries=" + maxTries);
+        }
         if (tries > 0) {
             arguments.add("--resume");
         }
