@@ -20,7 +20,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -97,10 +99,19 @@ final class NightlyIT {
         Path whole = folder.resolve("whole");
         assertThat(ordeal(night(suite, whole))).isEqualTo(1);
         assertThat(counts(killed)).isEqualTo(counts(whole)).contains("runs=" + RUNS);
+        assertThat(runsBySymptom(killed)).isEqualTo(runsBySymptom(whole));
         assertThat(Night.read(killed, DATE).orElseThrow().signatures())
-                .isEqualTo(Night.read(whole, DATE).orElseThrow().signatures())
                 .extracting(Seen::state)
                 .containsOnly(State.NEW);
+    }
+
+    /// Only a sample of the runs is shrunk, and a resumed night takes another. So the split by class of fault may differ.
+    private static Map<String, Long> runsBySymptom(Path results) {
+        return Night.read(results, DATE).orElseThrow().signatures().stream()
+                .collect(
+                        Collectors.groupingBy(
+                                seen -> seen.title().replaceFirst(", needs .*", ""),
+                                Collectors.summingLong(Seen::runs)));
     }
 
     private static String[] night(Path suite, Path results) {
