@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What is written does not depend on the language of the user: some have other digits, a comma in numbers, or an `i` that is no `I`.
-@Tag("landing")
+@Tag("nightly")
 final class LanguageTest {
     @TempDir Path folder;
 

@@ -184,6 +184,7 @@ final class ReleasedFilesTest {
         "437e636e/lists, lists, sus, second-declaration, b29cd4df52",
         "e6e91d45/night, registers, register, local-read, bae40285db"
     })
+    @Tag("nightly")
     void nightsKeepWhatIsKnown(
             String night, String campaign, String workload, String bug, String signature)
             throws IOException {

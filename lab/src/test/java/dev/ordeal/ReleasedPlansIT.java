@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,10 +26,15 @@ final class ReleasedPlansIT {
 
     @TempDir private Path results;
 
+    @Test
+    void aPlanOfOneJvmMeansWhatItMeant() throws Exception {
+        aPlanMeansWhatItMeant("one-jvm", 1, "VIOLATED: .*stale read of k1");
+    }
+
+    @Tag("nightly")
     @ParameterizedTest
     @CsvSource({
         "virtual, 1, VIOLATED: .*stale read of k1",
-        "one-jvm, 1, VIOLATED: .*stale read of k1",
         "virtual-power, 0, VALID: every check holds"
     })
     void aPlanMeansWhatItMeant(String run, int exitCode, String verdict) throws Exception {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the page of a history that is as long as those of the benchmarks.
-@Tag("landing")
+@Tag("nightly")
 final class LongHistoryPageTest {
     @Test
     void aMillionOperationsMakeAPageBelowFiveMegabytesThatHoldsTheStatesAroundTheViolation()

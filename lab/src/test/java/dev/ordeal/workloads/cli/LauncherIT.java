@@ -78,6 +78,7 @@ final class LauncherIT {
     }
 
     @Test
+    @Tag("nightly")
     void theReleaseArchivesItsClassesAtTheFirstCheck() throws IOException {
         Path release = folder.resolve("the release");
         copyFiles(Path.of("..").resolve(BIN), release.resolve("bin"));

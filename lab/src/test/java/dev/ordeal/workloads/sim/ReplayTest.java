@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that a plan repeats its simulated run exactly.
-@Tag("landing")
+@Tag("nightly")
 final class ReplayTest {
     private static final int SEEDS = 10;
 

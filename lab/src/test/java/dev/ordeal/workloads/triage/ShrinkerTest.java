@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("landing")
+@Tag("nightly")
 final class ShrinkerTest {
     private static final int SEEDS = 1_000;
 

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("landing")
+@Tag("nightly")
 class CoreVerifierTest {
     private static final Model<?> REGISTER = new Register("register");
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /// Judges every history of a few register operations with unique written values, up to renaming: all kinds of operation, all
 /// overlaps of their intervals, and all values. This finds cases that random histories miss.
-@Tag("landing")
+@Tag("nightly")
 class ExhaustiveRegisterTest {
     private static final Model<Object> REGISTER = new Register("register");
 

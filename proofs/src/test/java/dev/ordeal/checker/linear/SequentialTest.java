@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("landing")
+@Tag("nightly")
 class SequentialTest {
     private static final int HISTORIES = Boolean.getBoolean("ordeal.nightly") ? 300_000 : 6_000;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Compares the engines for containers with a search of all orders, on small histories with many unknown outcomes and repeated
 /// values, and on their weakened parts, which occur when cores are minimized.
-@Tag("landing")
+@Tag("nightly")
 class UncertainContainersTest {
     private static final int HISTORIES =
             Integer.getInteger(

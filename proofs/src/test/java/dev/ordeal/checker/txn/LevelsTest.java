@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the verdict on random histories with the definition of each level: nothing impossible passes, and nothing possible is
 /// refused. `-Dordeal.nightly=true` tries more and longer histories.
-@Tag("landing")
+@Tag("nightly")
 final class LevelsTest {
     private static final boolean NIGHTLY = Boolean.getBoolean("ordeal.nightly");
 

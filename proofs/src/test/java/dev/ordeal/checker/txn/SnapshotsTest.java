@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The levels between read committed and snapshot isolation, and update serializability.
-@Tag("landing")
+@Tag("nightly")
 class SnapshotsTest {
     /// Transactions are written as they are read: `x=1,2` is a read of a list, `x+3` an append.
     private static List<Txn> history(String text) {

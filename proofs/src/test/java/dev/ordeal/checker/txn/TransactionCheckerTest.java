@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("landing")
+@Tag("nightly")
 final class TransactionCheckerTest {
-    /// A build tries a twentieth of the random histories, and `-Dordeal.nightly=true` all.
+    /// By default it tries a twentieth of the random histories, and `-Dordeal.nightly=true` all.
     private static final int THINNING = Boolean.getBoolean("ordeal.nightly") ? 1 : 20;
 
     private static List<String> kinds(TransactionReport report) {

@@ -87,6 +87,7 @@ final class PrimaryBackupTest {
     }
 
     @Test
+    @Tag("nightly")
     void correctSystemRaisesNoAlarm() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             assertThat(violation(scenario(seed, null))).as("seed %s", seed).isEmpty();

@@ -82,6 +82,7 @@ final class NightlyCommandTest {
     }
 
     @Test
+    @Tag("nightly")
     void aSuiteCanFailUntilAViolationIsListed() throws IOException {
         String stale = ", rate: 2000, keys: 1, bug: backup-reads";
         String strict = "fail_on: unlisted";
