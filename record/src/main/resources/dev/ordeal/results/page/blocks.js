@@ -24,7 +24,8 @@ const blocks = (() => {
   const color = (name) => getComputedStyle(root).getPropertyValue("--" + name).trim();
   const count = (n) => n.toLocaleString("en-US");
   const plural = (n, one, many) => count(n) + " " + (n === 1 ? one : many || one + "s");
-  const clip = (text, length) => (text.length <= length ? text : text.slice(0, Math.max(1, length - 1)) + "…");
+  /** Never cuts a surrogate pair in half. */
+  const clip = (text, length) => (text.length <= length ? text : text.slice(0, Math.max(1, length - 1)).replace(/[\uD800-\uDBFF]$/, "") + "…");
   function span(nanos) {
     if (nanos >= 600e9) return Math.floor(nanos / 60e9) + " min " + Math.round(nanos % 60e9 / 1e9) + " s";
     const [name, size] = nanos >= 1e9 ? ["s", 1e9] : nanos >= 1e6 ? ["ms", 1e6] : nanos >= 1e3 ? ["µs", 1e3] : ["ns", 1];
