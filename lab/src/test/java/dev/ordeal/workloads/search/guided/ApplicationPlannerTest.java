@@ -40,6 +40,7 @@ final class ApplicationPlannerTest {
 
     @TempDir private Path directory;
     private List<String> replicated = List.of();
+    private String tolerates = "{\"kill:api\": false}";
 
     private Space space(Set<Space.Part> fixed) throws IOException {
         Path file =
@@ -53,8 +54,9 @@ final class ApplicationPlannerTest {
                         operations:
                           buy: {http: "POST /{key}/{value}"}
                           close: {http: "POST /{key}", at: end}
-                        tolerates: {"kill:api": false}
-                        """);
+                        tolerates: %s
+                        """
+                                .formatted(tolerates));
         RunSpec calm =
                 new RunSpec(
                         new DescribedWorkload(OwnLoad.OPERATIONS, null, 1),
@@ -160,6 +162,27 @@ final class ApplicationPlannerTest {
                 .contains(
                         "Longest fault: 40 s; longest uptime of a node: 90 s",
                         "Timers that never fired: 300 s in db");
+    }
+
+    @Test
+    void noRestartCuresWhatAnEarlierFaultOfTheTryHasBroken() throws IOException {
+        tolerates = "{}";
+        List<Scenario> plans = tries(new GuidedPlans(space(Set.of())), 9, ExitCode.VALID);
+
+        assertThat(faultsOf(plans.get(3)))
+                .contains("tcp break")
+                .noneMatch(fault -> fault.matches("(kill|stop|power).*"));
+        assertThat(faultsOf(plans.get(4))).containsExactly("kill one:api", "kill one:db");
+        assertThat(faultsOf(plans.get(5)))
+                .containsExactly(
+                        "stop one:api", "stop rolling:api", "stop one:db", "stop rolling:db");
+    }
+
+    private static List<String> faultsOf(Scenario plan) {
+        return plan.plan().strikes().stream()
+                .map(strike -> strike.fault().text())
+                .distinct()
+                .toList();
     }
 
     @Test

@@ -183,7 +183,7 @@ public final class Episodes {
     }
 
     private long recoveryNanos(GridFault column) {
-        boolean stops = column == GridFault.STOP || column == GridFault.ROLLING_STOP;
+        boolean stops = column.ending() == GridFault.Ending.SHUTDOWN;
         return Math.min(
                 scale.maxNanos(),
                 (column.restarts() ? recoveryNanos() : SECOND) + (stops ? GRACE_NANOS : 0));

@@ -40,6 +40,11 @@ public final class Grid {
     private final Set<Site> rare = new HashSet<>();
 
     private final Map<Combination, Integer> timesPlanned = new LinkedHashMap<>();
+
+    /// The one that has waited longest for a try comes first.
+    private final List<GridFault.Ending> endings =
+            new ArrayList<>(List.of(GridFault.Ending.values()));
+
     private List<String> callers = List.of();
     private int turns;
     private int pairTries;
@@ -110,7 +115,7 @@ public final class Grid {
             return take(queue(Stage.MILD, rng), MILD_PER_TRY);
         }
         if (isOpen(Stage.SINGLE)) {
-            return take(queue(Stage.SINGLE, rng), FAULTS_PER_TRY);
+            return singleFaults(rng);
         }
         if (pairTries < PAIR_TRIES_BEFORE_POWER && !of(Stage.SINGLE).isEmpty()) {
             return pairs(rng);
@@ -122,7 +127,7 @@ public final class Grid {
             case 1 -> take(queue(Stage.MILD, rng), MILD_PER_TRY);
             case 3 -> pairs(rng);
             case 5 -> powerFailures(rng);
-            default -> take(queue(Stage.SINGLE, rng), FAULTS_PER_TRY);
+            default -> singleFaults(rng);
         };
     }
 
@@ -132,6 +137,28 @@ public final class Grid {
         cells.removeIf(cell -> rare.contains(cell.site()));
         Collections.shuffle(cells, rng.random());
         return cells.stream().limit(count).toList();
+    }
+
+    /// A restart cures a service that an earlier fault has left stuck, and a kill cuts a slow shutdown short. So the faults of one try all
+    /// end processes in the same way, and these ways take turns.
+    private List<List<Combination>> singleFaults(Rng rng) {
+        List<Combination> queue = queue(Stage.SINGLE, rng);
+        if (queue.isEmpty()) {
+            return List.of();
+        }
+        GridFault.Ending ending =
+                queue.stream()
+                        .filter(cell -> round(cell) == round(queue.getFirst()))
+                        .map(cell -> cell.column().ending())
+                        .min(Comparator.comparingInt(endings::indexOf))
+                        .orElseThrow();
+        endings.remove(ending);
+        endings.add(ending);
+        queue.removeIf(cell -> cell.column().ending() != ending);
+        // Broken connections are cheap, and hit other messages each time, so every such try has
+        // them.
+        queue.sort(Comparator.comparing(cell -> cell.column() != GridFault.BROKEN_CONNECTIONS));
+        return take(queue, FAULTS_PER_TRY);
     }
 
     private List<List<Combination>> pairs(Rng rng) {
@@ -157,10 +184,17 @@ public final class Grid {
         List<Combination> taken =
                 queue.stream()
                         .limit(count)
-                        .sorted(Comparator.comparing(Combination::column))
+                        .sorted(
+                                Comparator.comparing(this::restartsCallee)
+                                        .thenComparing(Combination::column))
                         .toList();
         taken.forEach(cell -> timesPlanned.merge(cell, 1, Integer::sum));
         return taken.stream().map(List::of).toList();
+    }
+
+    /// These come last in a try: a caller that cannot reconnect to its database would be cured by its own restart.
+    private boolean restartsCallee(Combination cell) {
+        return cell.column().restarts() && !callers.contains(cell.site().service());
     }
 
     /// Those that were planned least come first. Services take turns, so that one with many events does not keep the others waiting.
@@ -191,7 +225,9 @@ public final class Grid {
                                             || callers.contains(site.service()));
                     case REPLY -> column == GridFault.LATE_MESSAGE || column == GridFault.PARTITION;
                     case IDLE ->
-                            column == GridFault.FORGOTTEN_CONNECTIONS || column == GridFault.POWER;
+                            column == GridFault.FORGOTTEN_CONNECTIONS
+                                    || column == GridFault.POWER
+                                    || restartsCallee(cell);
                     case DISK, ANSWER -> column == GridFault.POWER;
                     case LOAD -> false;
                     case EVERYWHERE -> true;

@@ -35,7 +35,7 @@ public enum GridFault {
     PARTITION(Stage.SINGLE, List.of("partition one"), CALL, REPLY, IDLE),
     FORGOTTEN_CONNECTIONS(Stage.SINGLE, List.of("tcp forget"), IDLE),
     PAUSE(Stage.SINGLE, List.of("pause one"), CALL, IDLE),
-    STOP(Stage.SINGLE, List.of("stop one"), CALL, ANSWER),
+    STOP(Stage.SINGLE, List.of("stop one"), CALL, ANSWER, IDLE),
     ROLLING_STOP(Stage.SINGLE, List.of("stop rolling"), LOAD),
     KILL(Stage.SINGLE, List.of("kill one"), CALL, REPLY, ANSWER, DISK, IDLE),
     DISK_ERROR(Stage.POWER, List.of("fail call"), DISK),
@@ -45,6 +45,13 @@ public enum GridFault {
         MILD,
         SINGLE,
         POWER
+    }
+
+    /// How a fault ends the processes of its node.
+    enum Ending {
+        NONE,
+        CRASH,
+        SHUTDOWN
     }
 
     final Stage stage;
@@ -61,8 +68,16 @@ public enum GridFault {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
+    Ending ending() {
+        return switch (this) {
+            case STOP, ROLLING_STOP -> Ending.SHUTDOWN;
+            case KILL, DISK_ERROR, POWER -> Ending.CRASH;
+            default -> Ending.NONE;
+        };
+    }
+
     boolean restarts() {
-        return this == STOP || this == ROLLING_STOP || this == KILL || stage == Stage.POWER;
+        return ending() != Ending.NONE;
     }
 
     /// The first of its faults that may strike there, aimed at the service; empty if there is none.
