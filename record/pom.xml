@@ -69,8 +69,9 @@
             <configuration>
               <exportAntProperties>true</exportAntProperties>
               <target>
-                <exec executable="git" dir=".." outputproperty="ordeal.commit" errorproperty="git.error" failifexecutionfails="false">
-                  <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
+                <exec executable="sh" dir=".." outputproperty="ordeal.commit" errorproperty="git.error" failifexecutionfails="false">
+                  <arg value="-c"/>
+                  <arg value="git --git-dir=.git describe --always --dirty --abbrev=8 --exclude='*' || true"/>
                 </exec>
               </target>
             </configuration>
