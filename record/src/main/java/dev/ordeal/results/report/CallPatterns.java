@@ -117,7 +117,7 @@ final class CallPatterns {
                         "%s %s %s after it got %s from %s for %s, its last call. That was probably a job of %s, which had already been acknowledged."
                                 .formatted(
                                         last.from(),
-                                        strike.ending().replace("were", "was"),
+                                        strike.endingOfOneNode(),
                                         span(strike.fromNanos() - last.answeredNanos()),
                                         quoted(last.response()),
                                         last.to(),
@@ -180,7 +180,7 @@ final class CallPatterns {
                 "%s %s during %s, after its %s to %s%s.%s"
                         .formatted(
                                 last.from(),
-                                strike.ending().replace("were", "was"),
+                                strike.endingOfOneNode(),
                                 named(operation),
                                 quoted(last),
                                 last.to(),
@@ -325,7 +325,7 @@ final class CallPatterns {
                         strike.nodes().contains(first.from())
                                 && strike.fromNanos() >= first.sentNanos()
                                 && strike.fromNanos() <= second.sentNanos())
-                .map(strike -> strike.ending().replace("were", "was"))
+                .map(Timeline.Strike::endingOfOneNode)
                 .filter(ending -> !ending.isEmpty())
                 .findFirst()
                 .or(() ->

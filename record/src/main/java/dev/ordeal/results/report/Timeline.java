@@ -68,7 +68,14 @@ record Timeline(
 
         /// How it ended the processes of its nodes; empty if it did not.
         String ending() {
-            String was = nodes.size() > 1 ? "were" : "was";
+            return ending(nodes.size() > 1 ? "were" : "was");
+        }
+
+        String endingOfOneNode() {
+            return ending("was");
+        }
+
+        private String ending(String was) {
             return switch (kind()) {
                 case "power" -> "lost power";
                 case "kill" -> was + " killed";

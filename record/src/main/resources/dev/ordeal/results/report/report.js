@@ -15,7 +15,7 @@ const page = (() => {
     if (widthOf(text, size, weight) <= width) return text;
     let low = 1, high = text.length;
     while (low < high) { const mid = (low + high + 1) >> 1; if (widthOf(text.slice(0, mid) + "…", size, weight) <= width) low = mid; else high = mid - 1; }
-    return text.slice(0, low).replace(/[\uD800-\uDBFF]$/, "") + "…";
+    return clip(text, Math.min(low + 1, text.length - 1));
   }
 
   // ---------------------------------------------------------------- time
