@@ -114,7 +114,7 @@ record CallReader(
                 name.equals(Operations.SETUP)
                         ? "it runs before any log-in, and can use only values that its own steps keep; to run it for each key, rename it and add  at: start"
                         : "choose from {" + String.join("}, {", variables) + "}";
-        if (unknown.getFirst().matches("[A-Z][A-Z0-9_]*")) {
+        if (RequestEnvironment.isVariableName(unknown.getFirst())) {
             advice += "; for an environment variable, list it under http.env";
         }
         return Optional.of(

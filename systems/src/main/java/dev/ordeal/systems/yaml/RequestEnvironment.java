@@ -28,7 +28,7 @@ final class RequestEnvironment {
             http.problem(KEY, String.valueOf(e.getMessage()));
         }
         for (String name : names) {
-            if (!name.matches("[A-Z][A-Z0-9_]*")) {
+            if (!isVariableName(name)) {
                 http.problem(
                         KEY,
                         "http.env must list names in upper case, such as API_KEY; not \"%s\""
@@ -46,6 +46,10 @@ final class RequestEnvironment {
             values.put(name, variables.getOrDefault(name, ""));
         }
         return values;
+    }
+
+    static boolean isVariableName(String name) {
+        return name.matches("[A-Z][A-Z0-9_]*");
     }
 
     private static boolean isWrittenAsInCompose(String name, Section file) {
