@@ -178,6 +178,18 @@ final class ApplicationPlannerTest {
                         "stop one:api", "stop rolling:api", "stop one:db", "stop rolling:db");
     }
 
+    @Test
+    void everyTenthTryHasOnlyLongFaultsAndRepeatsNone() throws IOException {
+        tolerates = "{}";
+        List<Scenario> plans = tries(new GuidedPlans(space(Set.of())), 21, ExitCode.VALID);
+
+        assertThat(strikes(List.of(plans.get(10), plans.get(20))))
+                .hasSize(6)
+                .allMatch(strike -> strike.durationNanos() >= 160 * SECOND)
+                .map(strike -> strike.fault().text() + " at " + strike.trigger())
+                .doesNotHaveDuplicates();
+    }
+
     private static List<String> faultsOf(Scenario plan) {
         return plan.plan().strikes().stream()
                 .map(strike -> strike.fault().text())

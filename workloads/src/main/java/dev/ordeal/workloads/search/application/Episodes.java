@@ -141,7 +141,7 @@ public final class Episodes {
         GridFault column = cell.column();
         long gap = rng.logBetween(operationNanos / 3, 2 * operationNanos);
         long begin = nowNanos;
-        if (cell.site().event().equals(Site.UNDER_LOAD) && column != GridFault.OUTSIDE_LATE) {
+        if (cell.spansBurst()) {
             long end =
                     burst(
                             begin + MILLI,
@@ -161,9 +161,10 @@ public final class Episodes {
             latestBegin = begin;
         }
         boolean isBrief =
-                column == GridFault.FORGOTTEN_CONNECTIONS
+                !cell.hasDrawnDuration()
                         || (column.restarts()
                                 && !isIdle
+                                && scale.includesBriefFaults()
                                 && rng.percent(Weights.IMMEDIATE_RESTART_PERCENT));
         long duration = addStrike(cell, begin, isBrief ? MILLI : scale.draw(rng));
         long late = begin + duration - Math.max(duration / 20, 2 * LATER_BURST * gap);

@@ -26,6 +26,7 @@ public final class Grid {
     private static final int MILD_PER_TRY = 16;
     private static final int FAULTS_PER_TRY = 12;
     private static final int POWER_FAILURES_PER_TRY = 8;
+    private static final int LONG_FAULTS_PER_TRY = 3;
     private static final int PAIRS_PER_TRY = 6;
     private static final int PAIR_TRIES_BEFORE_POWER = 2;
 
@@ -40,6 +41,7 @@ public final class Grid {
     private final Set<Site> rare = new HashSet<>();
 
     private final Map<Combination, Integer> timesPlanned = new LinkedHashMap<>();
+    private final Set<Combination> plannedLong = new HashSet<>();
 
     /// The one that has waited longest for a try comes first.
     private final List<GridFault.Ending> endings =
@@ -131,12 +133,26 @@ public final class Grid {
         };
     }
 
-    /// Up to so many combinations with a single fault at a usual site, out of turn.
-    public List<Combination> sample(int count, Rng rng) {
+    /// The episodes of a try with very long faults. A search can afford only a few, so it goes through the promising combinations first.
+    public List<List<Combination>> takeLongFaults(Rng rng) {
+        List<Combination> taken =
+                shuffledSingleFaults(rng).stream()
+                        .filter(Combination::hasDrawnDuration)
+                        .sorted(
+                                Comparator.<Combination, Boolean>comparing(plannedLong::contains)
+                                        .thenComparing(cell -> !isPromising(cell)))
+                        .limit(LONG_FAULTS_PER_TRY)
+                        .toList();
+        plannedLong.addAll(taken);
+        return inOrder(taken);
+    }
+
+    /// Leaves out the rare sites.
+    private List<Combination> shuffledSingleFaults(Rng rng) {
         List<Combination> cells = of(Stage.SINGLE);
         cells.removeIf(cell -> rare.contains(cell.site()));
         Collections.shuffle(cells, rng.random());
-        return cells.stream().limit(count).toList();
+        return cells;
     }
 
     /// A restart cures a service that an earlier fault has left stuck, and a kill cuts a slow shutdown short. So the faults of one try all
@@ -163,7 +179,7 @@ public final class Grid {
 
     private List<List<Combination>> pairs(Rng rng) {
         pairTries++;
-        return Stream.generate(() -> sample(2, rng))
+        return Stream.generate(() -> shuffledSingleFaults(rng).stream().limit(2).toList())
                 .limit(PAIRS_PER_TRY)
                 .filter(pair -> !pair.isEmpty())
                 .toList();
@@ -181,15 +197,18 @@ public final class Grid {
     }
 
     private List<List<Combination>> take(List<Combination> queue, int count) {
-        List<Combination> taken =
-                queue.stream()
-                        .limit(count)
-                        .sorted(
-                                Comparator.comparing(this::restartsCallee)
-                                        .thenComparing(Combination::column))
-                        .toList();
+        List<Combination> taken = queue.stream().limit(count).toList();
         taken.forEach(cell -> timesPlanned.merge(cell, 1, Integer::sum));
-        return taken.stream().map(List::of).toList();
+        return inOrder(taken);
+    }
+
+    private List<List<Combination>> inOrder(List<Combination> cells) {
+        return cells.stream()
+                .sorted(
+                        Comparator.comparing(this::restartsCallee)
+                                .thenComparing(Combination::column))
+                .map(List::of)
+                .toList();
     }
 
     /// These come last in a try: a caller that cannot reconnect to its database would be cured by its own restart.

@@ -12,6 +12,7 @@ import java.util.List;
 ///
 /// @param timers the lengths of the programs' sleeps and timeouts, and of a failover
 public record TimeScale(List<Long> timers, long minNanos, long maxNanos) {
+    private static final long BRIEF_NANOS = 50 * MILLI;
     private static final long HOUR = 3_600 * SECOND;
 
     /// What one wait may cost. Prices are counts and not CPU time, so that a seed gives the same search everywhere.
@@ -30,7 +31,7 @@ public record TimeScale(List<Long> timers, long minNanos, long maxNanos) {
     public static TimeScale usual(Collection<Long> timers, Calibration calibration) {
         return new TimeScale(
                 List.copyOf(timers),
-                50 * MILLI,
+                BRIEF_NANOS,
                 Math.max(
                         ALWAYS_AFFORDABLE_NANOS,
                         WAKE_UPS_PER_WAIT
@@ -45,6 +46,10 @@ public record TimeScale(List<Long> timers, long minNanos, long maxNanos) {
 
     public TimeScale atMost(long nanos) {
         return new TimeScale(timers, Math.min(minNanos, nanos), Math.min(maxNanos, nanos));
+    }
+
+    boolean includesBriefFaults() {
+        return minNanos <= BRIEF_NANOS;
     }
 
     /// Often near the maximum: that outlasts every shorter lease, even one that is only a number in a database.

@@ -131,8 +131,7 @@ final class ApplicationPlanner {
         }
         Assignment ofGrid =
                 index % TRIES_PER_LONG == 0
-                        ? new Assignment(
-                                Kind.LONG, grid.sample(2, rng).stream().map(List::of).toList())
+                        ? new Assignment(Kind.LONG, grid.takeLongFaults(rng))
                         : new Assignment(Kind.GRID, grid.takeTurn(rng));
         return ofGrid.episodes.isEmpty() ? random : ofGrid;
     }
