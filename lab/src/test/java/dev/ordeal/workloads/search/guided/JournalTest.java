@@ -94,9 +94,9 @@ final class JournalTest {
         String run = "moved/runs/20261230-225943-my-store-register-partition";
         Discovery finding = new Discovery(1, "", "", run, 0, false, null);
 
-        assertThat(finding.recordedBug(project.resolve("night"), system).orElseThrow().title())
-                .isEqualTo("my-store: linearizable register: stale read, needs a delay");
-        assertThat(finding.recordedBug(directory, system)).isEmpty();
+        assertThat(finding.identified(project.resolve("night"), system).label())
+                .endsWith("my-store: linearizable register: stale read, needs a delay");
+        assertThat(finding.identified(directory, system)).isEqualTo(finding);
     }
 
     @Test

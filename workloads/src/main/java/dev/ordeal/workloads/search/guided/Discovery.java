@@ -74,9 +74,22 @@ public record Discovery(
                         .formatted(withoutPower.getFirst(), sentence);
     }
 
-    /// Reads the bug from the record, for a finding without a signature. Empty if the record is gone or damaged; the search then reports
-    /// the bug once more.
-    Optional<BugId> recordedBug(Path results, String system) {
+    /// Gives a finding of an earlier release its signature. If its record is gone or damaged it gets none, and the search reports the bug
+    /// once more.
+    Discovery identified(Path results, String system) {
+        return signature != null
+                ? this
+                : new Discovery(
+                        index,
+                        cause,
+                        sentence,
+                        run,
+                        cpuSeconds,
+                        hasPowerFailure,
+                        recordedBug(results, system).map(BugId::toSignature).orElse(null));
+    }
+
+    private Optional<BugId> recordedBug(Path results, String system) {
         RunDirectory record =
                 new RunDirectory(results.resolve("runs").resolve(Path.of(run).getFileName()));
         try {

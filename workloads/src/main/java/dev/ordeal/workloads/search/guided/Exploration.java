@@ -22,11 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /// `ordeal explore` as a library: runs [GuidedPlans] in a [Search], writes the [Journal], and triages violations. It prints nothing.
 public final class Exploration {
@@ -59,7 +57,6 @@ public final class Exploration {
     private final SearchPageWriter page;
     private final Tally tally = new Tally();
     private final SeenBugs seenBugs = new SeenBugs();
-    private final Set<Signature> foundByEarlierRelease = new HashSet<>();
     private final Cancellation interrupt = new Cancellation();
     private final double earlierCpuSeconds = ProcessorTime.ofEndedChildren();
     private long lastNewNanos = System.nanoTime();
@@ -82,8 +79,12 @@ public final class Exploration {
             listener.note(CorpusFile.load(journal.initialCorpus(), plans.planner.corpus, space));
         }
         journal.replay(line -> {
-            learn(line);
-            line.discoveries().forEach(this::remember);
+            List<Discovery> discoveries =
+                    line.discoveries().stream()
+                            .map(found -> found.identified(results, space.base().system()))
+                            .toList();
+            learn(new Journal.Line(line.lesson(), discoveries, line.unlearnedIndex()));
+            discoveries.forEach(this::remember);
         });
         nextIndex = plans.tries();
     }
@@ -91,13 +92,7 @@ public final class Exploration {
     /// Keeps a resumed search from reporting a finding again.
     private void remember(Discovery earlier) {
         Signature signature = earlier.signature();
-        if (signature == null) {
-            earlier.recordedBug(results, space.base().system())
-                    .ifPresent(bug -> {
-                        seenBugs.add(bug, bug, bug.toSignature());
-                        foundByEarlierRelease.add(bug.toSignature());
-                    });
-        } else if (signature.needs().isPresent()) {
+        if (signature != null && signature.needs().isPresent()) {
             seenBugs.add(BugId.of(signature), BugId.of(signature), signature);
         }
     }
@@ -211,8 +206,7 @@ public final class Exploration {
                 return seen.doubted("a violation was not repeated in a new process");
             }
             seenBugs.add(suspect, found.violation().bug(), found.signature());
-            if (!tally.hasFound(found.signature())
-                    && !foundByEarlierRelease.contains(found.signature())) {
+            if (!tally.hasFound(found.signature())) {
                 discoveries.add(Discovery.of(nextIndex, found, cpuSeconds));
             }
             if (found instanceof Confirmed confirmed) {
