@@ -488,10 +488,18 @@ public final class Endpoint {
 
     /// The [decoded name][Event#decoded] of a write that is about to happen.
     public String nameWrite(Supplier<byte[]> bytes) {
+        if (isClient && !leadsToWatched() && isTlsApplicationData(bytes.get())) {
+            return Event.ENCRYPTED_CALL;
+        }
         if (conversation == null || !conversation.isDecoded()) {
             return "";
         }
         return isClient ? conversation.nameCall(bytes.get()) : conversation.nameReply();
+    }
+
+    /// A record begins with its content type and the major version (RFC 8446, 5.1).
+    private static boolean isTlsApplicationData(byte[] bytes) {
+        return bytes.length > 1 && bytes[0] == 23 && bytes[1] == 3;
     }
 
     public boolean leadsToWatched() {

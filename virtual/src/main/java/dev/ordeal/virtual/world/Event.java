@@ -19,6 +19,9 @@ public record Event(
 
     public static final String REPLY = "reply";
 
+    /// The decoded kind of TLS application data that a watched program sends to an outside service.
+    public static final String ENCRYPTED_CALL = CALL + " outside over TLS";
+
     public Event(long nanos, String machine, String kind, String line) {
         this(nanos, machine, kind, line, "", "");
     }

@@ -231,9 +231,10 @@ public final class Episodes {
     private Trigger trigger(Combination cell) {
         Site site = cell.site();
         Service service = services.named(site.service());
+        int nth = site.isAmbiguous() ? rng.oneOf(Weights.OCCURRENCES_OF_AMBIGUOUS_EVENT) : 1;
         if (cell.column() == GridFault.STOP) {
             // The signal comes while the program waits for the response.
-            return new Trigger(site.event(), 1, true)
+            return new Trigger(site.event(), nth, true)
                     .at(service)
                     .delayed(timing.latencyNanos() / 2);
         }
@@ -242,7 +243,7 @@ public final class Episodes {
                 !(cell.fault() instanceof CallFault)
                         && !losesReply
                         && rng.percent(Weights.AFTER_EVENT_PERCENT);
-        return new Trigger(site.event(), 1, isAfter).at(service);
+        return new Trigger(site.event(), nth, isAfter).at(service);
     }
 
     /// Adds a burst that shows whether the application still does its work after the last fault.

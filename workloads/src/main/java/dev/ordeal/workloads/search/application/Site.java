@@ -93,6 +93,11 @@ public record Site(String service, String event) implements Serializable {
         };
     }
 
+    /// Whether several messages of one request may have its name.
+    boolean isAmbiguous() {
+        return event.startsWith(Event.SEND + " ") || event.equals(Event.ENCRYPTED_CALL);
+    }
+
     boolean hasEvent() {
         return !event.equals(IDLE) && !event.equals(UNDER_LOAD);
     }

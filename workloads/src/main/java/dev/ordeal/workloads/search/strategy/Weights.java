@@ -146,6 +146,7 @@ public final class Weights {
     public static final int AFTER_EVENT_PERCENT = 85;
 
     public static final int LEADING_OPERATION_PERCENT = 35;
+    public static final List<Integer> OCCURRENCES_OF_AMBIGUOUS_EVENT = List.of(1, 1, 2, 2, 3, 4);
 
     private Weights() {}
 }
