@@ -40,6 +40,12 @@ public final class Episodes {
     private static final int LATER_BURST = 4;
     private static final long SURVEY_IDLE_NANOS = 10 * SECOND;
 
+    /// Workers have no port that tells when they are ready, and would still be starting during the first episode.
+    private static final long WARM_UP_NANOS = 5 * SECOND;
+
+    /// Bursts are shorter if an operation has more messages than this.
+    private static final long MESSAGES_OF_CHEAP_OPERATION = 20;
+
     /// Docker's default for `stop_grace_period`.
     private static final long GRACE_NANOS = 10 * SECOND;
 
@@ -60,7 +66,7 @@ public final class Episodes {
     private final boolean runsCommands;
     private final List<Strike> strikes = new ArrayList<>();
     private final Map<Integer, Combination> combinations = new HashMap<>();
-    private long nowNanos = MILLI;
+    private long nowNanos;
     private int episodes;
 
     /// @param supply a plan without strikes, with many more operations than are needed
@@ -74,6 +80,7 @@ public final class Episodes {
         services = supply.spec().services();
         timing = Objects.requireNonNull(supply.timing());
         load = new BurstLoad(supply);
+        nowNanos = Math.min(WARM_UP_NANOS, scale.maxNanos() / 4);
         operationNanos = calibration.operationNanosAt(timing);
         runsCommands = supply.spec().workload().own().map(OwnLoad::pace).isPresent();
     }
@@ -200,8 +207,7 @@ public final class Episodes {
             long fromNanos, int size, long gapNanos, Predicate<Operation> wanted, String leading) {
         long gap = fixed.gapNanos > 0 ? fixed.gapNanos : gapNanos;
         long at = fromNanos;
-        // A test command is many requests, and far more expensive than one.
-        for (int i = 0; i < (runsCommands ? Math.max(1, size / 5) : size); i++) {
+        for (int i = 0; i < affordable(size); i++) {
             boolean leads =
                     !leading.isEmpty()
                             && (i == 0 || rng.percent(Weights.LEADING_OPERATION_PERCENT));
@@ -209,6 +215,17 @@ public final class Episodes {
             at += rng.between(0, 2 * gap);
         }
         return at;
+    }
+
+    private long affordable(int operations) {
+        if (runsCommands) {
+            // A test command is many requests, and far more expensive than one.
+            return Math.max(1, operations / 5);
+        }
+        return Math.clamp(
+                operations * MESSAGES_OF_CHEAP_OPERATION / Math.max(1, calibration.messages()),
+                operations / 2,
+                operations);
     }
 
     /// @return its duration

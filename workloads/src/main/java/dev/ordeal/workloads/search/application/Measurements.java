@@ -51,7 +51,7 @@ public record Measurements(
                         ? Site.allOf(
                                 outcome.trace().events(),
                                 services,
-                                Features.phaseNanos(history, RunPhase.LOAD),
+                                firstOperationNanos(plan, history),
                                 Features.phaseNanos(history, RunPhase.HEAL))
                         : Map.of();
         return new Measurements(
@@ -74,6 +74,15 @@ public record Measurements(
                         ? Calibration.of(outcome, services, sites)
                         : null,
                 isApplication ? null : StartCost.of(plan, outcome).orElse(null));
+    }
+
+    /// Earlier events belong to the start of a service, and no burst provokes them.
+    private static long firstOperationNanos(Scenario plan, History history) {
+        return Features.phaseNanos(history, RunPhase.LOAD)
+                + plan.plan().arrivals().stream()
+                        .mapToLong(arrival -> arrival.atNanos())
+                        .min()
+                        .orElse(0);
     }
 
     /// Without what a search knows already.
