@@ -30,11 +30,21 @@ public final class Cancellation {
 
     /// A new cancellation that follows this one, and also happens by itself after this time.
     public Cancellation orAfter(Duration time) {
-        Cancellation timed = new Cancellation();
-        onCancel(timed::cancel);
-        CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(timed::cancel);
+        Cancellation timed = child();
+        timed.cancelAfter(time);
         return timed;
+    }
+
+    /// A new cancellation that follows this one.
+    public Cancellation child() {
+        Cancellation child = new Cancellation();
+        onCancel(child::cancel);
+        return child;
+    }
+
+    public void cancelAfter(Duration time) {
+        CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(this::cancel);
     }
 
     /// Runs the action at once if this is already cancelled. The action must not block.

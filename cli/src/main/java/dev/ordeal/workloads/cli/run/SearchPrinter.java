@@ -66,6 +66,11 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
         return keepGoing;
     }
 
+    @Override
+    public boolean stopsAtNewBug() {
+        return !keepGoing;
+    }
+
     private void print(Inevitability moment) {
         messages.println(moment.sentence());
         moment.events().stream()

@@ -31,12 +31,20 @@ public final class Exploration {
     private static final int MIN_SHRINKING_RUNS = 120;
     private static final int MAX_SHRINKING_RUNS = 500;
 
+    /// A try can take minutes. Quick ones may finish after a violation, because shrinking reuses their warm JVMs.
+    private static final Duration WAIT_FOR_OTHER_TRIES = Duration.ofSeconds(5);
+
     /// Follows a search, on the thread that runs it.
     public interface Listener extends Triage.Listener {
         default void tried(Progress progress) {}
 
         /// Takes a new bug, and tells whether the search goes on.
         boolean found(Confirmed finding);
+
+        /// Whether [#found] is certain to end the search.
+        default boolean stopsAtNewBug() {
+            return false;
+        }
 
         /// Takes a try that triage has traced to a known bug, or to one that this search has found before.
         default void recognized(Triaged.Known known) {}
@@ -106,16 +114,18 @@ public final class Exploration {
             throws InterruptedException {
         Cancellation deadline = interrupt.orAfter(budget);
         while (goesOn && !deadline.isCancelled() && nextIndex < maxTries) {
+            Cancellation ofTries = deadline.child();
             Search search =
-                    new Search(space.base().cluster(), deadline)
+                    new Search(space.base().cluster(), ofTries)
                             .on(workers)
                             .startingAt(nextIndex)
                             .atMost(maxTries);
-            for (TryResult result : searchUntilViolation(search)) {
+            for (TryResult result : searchUntilViolation(search, ofTries)) {
                 if (goesOn) {
                     triageAndRecord(result, triageTime);
                 }
             }
+            nextIndex = plans.tries(); // Cancelled tries run again.
         }
 
         writePage(true);
@@ -149,7 +159,8 @@ public final class Exploration {
     /// Triage needs the cores, so the search pauses for it.
     ///
     /// @return the try that needs a triage, and those that were running beside it
-    private List<TryResult> searchUntilViolation(Search search) throws InterruptedException {
+    private List<TryResult> searchUntilViolation(Search search, Cancellation ofTries)
+            throws InterruptedException {
         List<TryResult> waiting = new ArrayList<>();
         search.run(
                 plans,
@@ -160,6 +171,10 @@ public final class Exploration {
                         if (result.bugs().stream().anyMatch(seenBugs::needsTriage)
                                 || !result.maskingChecks().isEmpty()) {
                             waiting.add(result);
+                            if (listener.stopsAtNewBug()
+                                    && result.bugs().stream().anyMatch(seenBugs::needsTriage)) {
+                                ofTries.cancelAfter(WAIT_FOR_OTHER_TRIES);
+                            }
                             return false;
                         }
                         result.bugs().stream().map(seenBugs::count).forEach(listener::seenAgain);
