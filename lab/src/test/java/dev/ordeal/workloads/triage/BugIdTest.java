@@ -82,6 +82,14 @@ final class BugIdTest {
                 .doesNotHaveDuplicates();
     }
 
+    @Test
+    void theDateOfALogLineIsNoPartOfItsBug() {
+        assertThat(BugId.withoutNumbers("7:M 15 Jan 2027 08:01 # Bad file"))
+                .isEqualTo(BugId.withoutNumbers("9:M 01 Feb 2027 23:59 # Bad file"));
+        assertThat(BugId.withoutNumbers("[Fri Jan 15 08:01] May not open"))
+                .isEqualTo("[N N N N:N] May not open");
+    }
+
     /// Suites list bugs by their id.
     @Test
     void theIdIsStable() {

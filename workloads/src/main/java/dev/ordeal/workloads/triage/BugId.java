@@ -32,6 +32,12 @@ public record BugId(String system, String check, String symptom, FaultClass need
 
     private static final Pattern NUMBER = Pattern.compile("\\b[a-fN]*N[a-fN]*\\b|\\w*\\d\\w*");
 
+    /// The words in a timestamp such as `Fri N Jan N`, whose numbers are already replaced.
+    private static final Pattern DAY_OR_MONTH =
+            Pattern.compile(
+                    "\\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"
+                            + "(?=[ ,/-]+([A-Z][a-z]{2} +)?N\\b)");
+
     /// The bug that the verdict of a run names.
     public static Optional<BugId> first(Scenario plan, Judgement judgement) {
         return judgement.violated().stream().flatMap(finding -> in(plan, finding)).findFirst();
@@ -120,9 +126,9 @@ public record BugId(String system, String check, String symptom, FaultClass need
                 : name;
     }
 
-    /// Replaces numbers, addresses and node names, which differ between two runs with the same cause.
+    /// Replaces numbers, dates, addresses and node names, which differ between two runs with the same cause.
     public static String withoutNumbers(String message) {
-        return NUMBER.matcher(message).replaceAll("N");
+        return DAY_OR_MONTH.matcher(NUMBER.matcher(message).replaceAll("N")).replaceAll("N");
     }
 
     /// Whether a run has this symptom, possibly among others.
