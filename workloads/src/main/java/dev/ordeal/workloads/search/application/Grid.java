@@ -217,6 +217,7 @@ public final class Grid {
     }
 
     /// Those that were planned least come first. Services take turns, so that one with many events does not keep the others waiting.
+    /// The few faults that hit all services wait for no turn.
     private List<Combination> queue(Stage stage, Rng rng) {
         List<Combination> cells = of(stage);
         Collections.shuffle(cells, rng.random());
@@ -225,8 +226,10 @@ public final class Grid {
         cells.sort(urgency);
         Map<String, Integer> lengths = new HashMap<>();
         Map<Combination, Integer> places = new HashMap<>();
-        cells.forEach(
-                cell -> places.put(cell, lengths.merge(cell.site().service(), 1, Integer::sum)));
+        cells.stream()
+                .filter(cell -> !cell.site().equals(Site.EVERYWHERE))
+                .forEach(cell ->
+                        places.put(cell, lengths.merge(cell.site().service(), 1, Integer::sum)));
         cells.sort(urgency.thenComparingInt(cell -> places.getOrDefault(cell, 0)));
         return cells;
     }
