@@ -10,8 +10,10 @@ inputs:
     default: suite.yaml
   regressions:
     description: The directory or file for ordeal retest. By default the directory regressions, if it has any findings.
-  options:
-    description: Further options for the command, separated by spaces, such as --budget 30m.
+  retest-options:
+    description: Options for ordeal retest, separated by spaces, such as --tries 10.
+  nightly-options:
+    description: Options for ordeal nightly, separated by spaces, such as --budget 30m.
   working-directory:
     description: The directory in which Ordeal runs and writes results.
     default: .
@@ -46,7 +48,8 @@ runs:
         INPUT_MODE: ${{ steps.install.outputs.mode }}
         INPUT_SUITE: ${{ inputs.suite }}
         INPUT_REGRESSIONS: ${{ inputs.regressions }}
-        INPUT_OPTIONS: ${{ inputs.options }}
+        INPUT_RETEST_OPTIONS: ${{ inputs.retest-options }}
+        INPUT_NIGHTLY_OPTIONS: ${{ inputs.nightly-options }}
     # Also after a violation, so that the next night knows it.
     - if: always() && steps.install.outputs.mode == 'nightly'
       uses: actions/cache/save@a7833574556fa59680c1b7cb190c1735db73ebf0 # v5.0.0
