@@ -44,7 +44,7 @@ final class Assumptions {
             // Without operations, nothing else matters.
             if (history.size() > 0 && !faults.isEffective(kind)) {
                 String why = faults.sentence(kind);
-                broken.add("%s was asked for and never effective (%s)".formatted(kind, why));
+                broken.add("%s was requested, but never took effect (%s)".formatted(kind, why));
             }
         }
         int minimum = expectations.minimumOperations();
@@ -59,7 +59,8 @@ final class Assumptions {
             if (all[f] > 0 && ok[f] == 0) {
                 Object name = history.names().get(f);
                 boolean optional = "cas".equals(name);
-                String lacking = " (a system without it says  lacks: [cas]  in its ordeal.yaml)";
+                String lacking =
+                        " (if your system has no compare-and-set, add  lacks: [cas]  to its ordeal.yaml)";
                 String none = "none of %s %s operations succeeded".formatted(all[f], name);
                 broken.add(optional ? none + lacking : none + firstAnswer(history, f));
             }

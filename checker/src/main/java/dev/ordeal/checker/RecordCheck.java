@@ -45,7 +45,7 @@ record RecordCheck(RecordState state, boolean cut, Optional<String> failure) {
             sentences.add(
                     failure.map(why -> why + ", and the run ended early")
                                     .orElse("the record was cut before the end of the run")
-                            + ", so that what needs the end (progress, final reads) was not judged");
+                            + ", so progress and the final reads were not checked");
         }
         sentences.addAll(state.run());
         sentences.addAll(state.history());

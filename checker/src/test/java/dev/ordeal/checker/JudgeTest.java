@@ -89,7 +89,7 @@ class JudgeTest {
 
         assertThat(judgement.verdict().exitCode()).isEqualTo(2);
         assertThat(judgement.verdict().sentence())
-                .contains("kill was asked for and never effective (kill: 0 of 1 effective)")
+                .contains("kill was requested, but never took effect (kill: 0 of 1 effective)")
                 .contains("only 1 operations completed, at least 10 are needed")
                 .contains("none of 1 write operations succeeded");
         assertThat(judgement.findings().get(2).verdict().sentence())

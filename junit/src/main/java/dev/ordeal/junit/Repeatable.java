@@ -94,7 +94,7 @@ final class Repeatable implements InvocationInterceptor {
             lines.add("data race: " + reply.race());
         }
         if (!reply.interleaving().isEmpty()) {
-            lines.add("what the threads did last with what they share:");
+            lines.add("the last accesses to shared memory:");
             reply.interleaving().forEach(line -> lines.add("  " + line));
         }
         return String.join(System.lineSeparator(), lines);

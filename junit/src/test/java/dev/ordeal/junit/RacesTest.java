@@ -102,7 +102,7 @@ final class RacesTest {
                 .singleElement()
                 .extracting(Throwable::getMessage)
                 .asString()
-                .contains("data race: ready of Mistakes.Letter is used by two threads")
+                .contains("data race: ready of Mistakes.Letter is accessed by two threads")
                 .containsPattern("changes it at Mistakes.Letter.post\\(Mistakes.java:\\d+\\)")
                 .containsPattern("reads it at Mistakes.Letter.read\\(Mistakes.java:\\d+\\)")
                 .contains("-Dordeal.seed=");

@@ -43,7 +43,7 @@ final class Elements {
         }
         String seen = reads.stream().map(read -> core.saw(read, "")).collect(joining(", and "));
         return Diagnosis.found(
-                "impossible count: %s, which no order of what was added explains", seen);
+                "impossible count: %s, which no ordering of the increments can produce", seen);
     }
 
     /// Finds a read of a set or list with an element that it cannot have.

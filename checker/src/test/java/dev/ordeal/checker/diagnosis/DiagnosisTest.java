@@ -228,7 +228,7 @@ class DiagnosisTest {
                 p1 add  x 3      0..10  ok
                 p2 read x       20..30  ok 2
                 """,
-                "impossible count of x: process p2 read 2, which no order of what was added explains",
+                "impossible count of x: process p2 read 2, which no ordering of the increments can produce",
                 1);
     }
 

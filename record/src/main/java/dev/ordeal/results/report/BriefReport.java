@@ -97,11 +97,7 @@ final class BriefReport {
                 "Evidence (%s)%s"
                         .formatted(
                                 finding.check(),
-                                more == 0
-                                        ? ""
-                                        : ", without "
-                                                + plural(more, "line")
-                                                + " that the report has"));
+                                more == 0 ? "" : "; the report has " + plural(more, "more line")));
         return lines;
     }
 }

@@ -44,7 +44,7 @@ final class ReportSections {
                             true,
                             run -> load(run).map(any -> TimelineRows.of(run))),
                     load("throughput", "Throughput: operations by outcome"),
-                    load("latency", "Latency of operations answered ok"),
+                    load("latency", "Latency of successful operations"),
                     new Ours(
                             "inevitable",
                             "When it became inevitable",

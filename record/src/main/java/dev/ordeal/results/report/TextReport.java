@@ -355,7 +355,9 @@ public final class TextReport {
         Figures.Row all = figures.all();
         String rate = "";
         if (history.timed() && history.endNanos() > 0) {
-            String second = String.format(Locale.ROOT, "%.1f a second answered ok", okPerSecond);
+            String second =
+                    String.format(
+                            Locale.ROOT, "%.1f successful operations per second", okPerSecond);
             rate = " in " + span(history.endNanos()) + ", " + second;
         }
         line("\nOperations: " + count(all.total()) + rate);

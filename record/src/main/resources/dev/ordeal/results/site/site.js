@@ -206,7 +206,7 @@
     const xs = days.map(([day]) => Date.parse(day));
     const perDay = (of) => days.map(([, some]) => median(some.map(of)));
     trend(grid, "Throughput, ok per second", xs, [["ok/s", perDay((run) => run.figures.okPerSecond)]], short);
-    trend(grid, "Latency of operations answered ok", xs, [["median", perDay((run) => run.figures.p50Nanos)], ["p99", perDay((run) => run.figures.p99Nanos)]], span, true);
+    trend(grid, "Latency of successful operations", xs, [["median", perDay((run) => run.figures.p50Nanos)], ["p99", perDay((run) => run.figures.p99Nanos)]], span, true);
     trend(grid, "Time without a leader, for each run", xs, [["no leader", perDay((run) => run.figures.leaderlessNanos)]], span);
     trend(grid, "Share of operations with an unknown outcome", xs, [["unknown", perDay((run) => run.unknownShare)]], percent);
     trend(grid, "Faults in effect, for each run", xs, names(measuredRuns, (run) => run.figures.effective).map((name) => [name, perDay((run) => run.figures.effective[name])]), short);

@@ -55,7 +55,7 @@ final class TextReportTest {
                           0.500 s  for 1.00 s  partition leader  n1 | n2 n3  took effect  n1 cannot reach n2: ping unanswered for 300 ms
                           1.600 s              pause leader                  skipped      no leader was known
 
-                        Operations: 5 in 2.00 s, 1.5 a second answered ok
+                        Operations: 5 in 2.00 s, 1.5 successful operations per second
                                  ok  failed  unknown  p50      p95      p99      max
                           cas    0   1       0        –        –        –        –
                           read   1   0       0        1.25 ms  1.25 ms  1.25 ms  1.25 ms

@@ -98,7 +98,7 @@ public final class Section {
             compose.without: [grafana]
             compose.writable: {proxy: [/var/cache/nginx]}
             inherit: [PATH, DATABASE_URL], or none
-            campaigns: {seeds: {sim: [register, append]}}
+            campaigns: {search: {explore: register, system: ordeal.yaml}}
             campaigns.NAME.sim: [register, append]
             campaigns.NAME.run: [register, append]
             campaigns.NAME.faults: ["partition,kill", pause]

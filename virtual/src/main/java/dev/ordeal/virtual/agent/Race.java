@@ -8,7 +8,7 @@ package dev.ordeal.virtual.agent;
 public record Race(String place, String first, String second) {
     @Override
     public String toString() {
-        return "%s is used by two threads, and nothing orders them%n  %s%n  %s"
+        return "%s is accessed by two threads without synchronization%n  %s%n  %s"
                 .formatted(place, first, second);
     }
 }

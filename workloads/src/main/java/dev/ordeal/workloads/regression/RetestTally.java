@@ -93,7 +93,7 @@ final class RetestTally {
             return new Retest.Result(
                     Answer.OTHER_VIOLATION,
                     tries,
-                    "VIOLATED: another violation than the expected one: " + sentence(other),
+                    "VIOLATED: another violation, not the expected one: " + sentence(other),
                     Optional.of(other));
         }
         Optional<String> why =

@@ -29,7 +29,7 @@ public record Progress(
                     case START -> cause.map("waiting for "::concat).orElse(starting);
                     case LOAD ->
                             leftNanos == 0
-                                    ? "until each fault had its turn"
+                                    ? "waiting for the remaining faults"
                                     : "%2s s left"
                                             .formatted(Math.ceilDiv(leftNanos, 1_000_000_000L));
                     case HEAL -> "healing";

@@ -19,7 +19,7 @@ final class ProgressTest {
     @Test
     void saysWhyTheLoadGoesOnAfterItsTime() {
         assertThat(inWords(begun(RunPhase.LOAD, 9), Optional.empty()))
-                .startsWith("until each fault had its turn  ok 0  failed 0  unknown 9");
+                .startsWith("waiting for the remaining faults  ok 0  failed 0  unknown 9");
     }
 
     private static String starting(long unknown, Optional<String> waitsFor) {

@@ -57,7 +57,7 @@ import picocli.CommandLine.TypeConversionException;
         footer = {
             "",
             "Examples:",
-            "  ordeal nightly suites/nightly.yaml --budget 10m",
+            "  ordeal nightly suite.yaml --budget 10m",
             "  ordeal nightly --rejudge"
         })
 public final class NightlyCommand extends OrdealCommand {

@@ -144,7 +144,10 @@ record Nights(Path results) {
             // The faults of a simulation are drawn, so nobody asked for them.
             if (it.kind().equals(Kind.RUN.key()) && !it.neverStruck().isEmpty()) {
                 codes.add(ExitCode.UNDECIDED);
-                warnings.add(it.name() + ": never struck: " + String.join(", ", it.neverStruck()));
+                warnings.add(
+                        it.name()
+                                + ": faults that never took effect: "
+                                + String.join(", ", it.neverStruck()));
             }
         }
         if (seen.stream().anyMatch(suite::failsOn)) {

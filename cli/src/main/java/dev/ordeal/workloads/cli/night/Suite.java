@@ -76,7 +76,7 @@ record Suite(
         all.require("campaigns");
         each(all, "campaigns", (key, section) -> campaigns.add(campaign(key, section)));
         if (all.has("campaigns") && campaigns.isEmpty()) {
-            String example = "campaigns: {seeds: {sim: [register, append]}}";
+            String example = "campaigns: {search: {explore: register, system: ordeal.yaml}}";
             all.problem("campaigns", "there is no campaign: write  " + example);
         }
         all.nothingElse();

@@ -33,14 +33,14 @@ public record FaultTotals(Map<String, Long> effective) {
         return new FaultTotals(effective);
     }
 
-    /// `never struck: clock, pause`; empty if each kind took effect.
+    /// `faults that never took effect: clock, pause`; empty if each kind took effect.
     public String missing() {
         String kinds =
                 effective.entrySet().stream()
                         .filter(each -> each.getValue() == 0)
                         .map(Map.Entry::getKey)
                         .collect(Collectors.joining(", "));
-        return kinds.isEmpty() ? "" : "never struck: " + kinds;
+        return kinds.isEmpty() ? "" : "faults that never took effect: " + kinds;
     }
 
     /// `kill 3, partition 0`.

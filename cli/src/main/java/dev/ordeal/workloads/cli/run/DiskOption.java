@@ -15,7 +15,7 @@ final class DiskOption {
             paramLabel = "KIND",
             description = {
                 "How the disks of --cluster virtual behave under power and disk faults. Default: chosen by the seed, or taken from the plan.",
-                "strict: any outcome that ext4, XFS or btrfs allows.",
+                "strict: models most of the ways in which ext4, XFS and btrfs can lose unsynced data.",
                 "lenient: any fsync makes all earlier directory changes durable, and there are no short writes."
             })
     private @Nullable String name;

@@ -163,8 +163,7 @@ public final class ExploreCommand extends OrdealCommand {
                             space, journal, record.results(), new KnownBugs(knownIds), printer);
             messages.println(Program.command(typed(Set.of("--seed"))) + " --seed " + chosen);
             messages.println(
-                    "page of the search: "
-                            + SearchPage.file(journalDirectory(space, record.results())));
+                    "search report: " + SearchPage.file(journalDirectory(space, record.results())));
             record.announceDownload(Choices.system(space.base().system()));
             Interrupt handler = Interrupt.stopping(" the search", exploration::interrupt, messages);
             try (handler) {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "merge",
         description = {
             "Combines the results of parallel jobs that ran with --shard.",
-            "It prints what a single process would have printed. Seeds with a violation are simulated again, to record them."
+            "It prints the results of all shards and the worst verdict. Violated seeds of sim are simulated again, to record them; other reports stay where they were produced."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

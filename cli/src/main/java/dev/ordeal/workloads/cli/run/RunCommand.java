@@ -151,7 +151,7 @@ public final class RunCommand extends OrdealCommand {
                 "power: one, leader, minority, all (a power failure, which loses unsynced writes; on real nodes, it needs root)",
                 "clock: fast, slow, jump, freeze, or only for the leader: leader-fast, … (processes need libfaketime)",
                 "tcp: split, small-buffers, break, forget; and power:silent (they need --cluster virtual or one-jvm)",
-                "--cluster sim supports all of these except throttled, reset, disk:fail, tcp and power:silent."
+                "--cluster sim supports all of these except outside, throttled, reset, disk:fail, tcp and power:silent."
             })
     private String faults = "none";
 
@@ -194,7 +194,8 @@ public final class RunCommand extends OrdealCommand {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "The number of nodes, 1 to 9. Default: set by the system, usually 5.")
+            description =
+                    "The number of nodes, 1 to 9. Default: set by the system; 3 for an ordeal.yaml without nodes, and 5 for most built-in systems.")
     private @Nullable Integer nodes;
 
     @Option(
@@ -230,7 +231,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "KIND",
             completionCandidates = Clusters.class,
             description = {
-                "Where the nodes run. Default: ${DEFAULT-VALUE}.",
+                "Where the nodes run. Default: virtual for an ordeal.yaml with services or outside, attach for one with attach or compose, otherwise ${DEFAULT-VALUE}.",
                 "process: as local processes.",
                 "netns: as local processes, each in its own network namespace (Linux).",
                 "docker: in containers.",

@@ -41,7 +41,7 @@ final class SearchText {
                 .limit(MOST_DOUBTS)
                 .forEach(doubt ->
                         out.printf(
-                                "  %s like %s: %s%n",
+                                "  %s without a verdict, such as %s: %s%n",
                                 doubt.tries(), doubt.plan(), Printable.line(doubt.cause())));
         summary.discoveries()
                 .forEach(found ->
@@ -79,7 +79,7 @@ final class SearchText {
         those(reach.faults(), false)
                 .forEach(kind -> goals.put("the fault " + kind + " took effect", false));
         those(goals, true).forEach(what -> out.println("Reached: " + Printable.line(what)));
-        those(goals, false).forEach(what -> out.println("Never: " + Printable.line(what)));
+        those(goals, false).forEach(what -> out.println("Not reached: " + Printable.line(what)));
     }
 
     private static Stream<String> those(Map<String, Boolean> goals, boolean reached) {
@@ -103,7 +103,10 @@ final class SearchText {
                 isApplication
                         ? "more time would try other combinations, and longer faults"
                         : "more time would mostly repeat what was covered; add settings or chores to reach new states";
-        String advice = 50 * late > total ? "more time would show more" : whenFlat;
+        String advice =
+                50 * late > total
+                        ? "coverage is still growing, so a larger --budget would help"
+                        : whenFlat;
         out.printf(
                 "Behaviours: %s %s, of which %s were found in the second half: %s%n",
                 bars, total, late, advice);

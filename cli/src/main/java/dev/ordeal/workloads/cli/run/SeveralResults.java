@@ -94,7 +94,9 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
         notes.distinct().forEach(note -> out.println("note: " + note));
         neverHappened(runs)
                 .forEach(what ->
-                        out.println("warning: never in these runs: " + Printable.line(what)));
+                        out.println(
+                                "warning: expected, but not seen in any run: "
+                                        + Printable.line(what)));
         Map<ExitCode, Integer> counts = new EnumMap<>(ExitCode.class);
         runs.forEach(run -> counts.merge(code(run), 1, Integer::sum));
         List<ExitCode> codes = new ArrayList<>(counts.keySet());

@@ -44,7 +44,7 @@ final class SpaceOptions {
             names = "--around",
             paramLabel = "PLAN",
             description =
-                    "Test a fix: search variants of this plan.json, with different random choices and mutated faults.")
+                    "Search variants of this plan.json, with different random choices and mutated faults. To test a fix, use ordeal retest.")
     private @Nullable Path around;
 
     @Option(
@@ -52,7 +52,7 @@ final class SpaceOptions {
             paramLabel = "LIST",
             completionCandidates = Choices.FaultKinds.class,
             description =
-                    "Inject only these faults: any that ordeal run accepts, plus swizzle, starve, hold, fail and chore. Default: all faults that the system tolerates.")
+                    "Inject only these faults: any that ordeal run accepts in virtual time, plus swizzle, starve, hold, fail and chore. Default: all faults that the system tolerates.")
     private @Nullable String faults;
 
     @Option(

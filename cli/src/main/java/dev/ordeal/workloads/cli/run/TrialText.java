@@ -48,7 +48,8 @@ final class TrialText {
         if (!report.failure().isEmpty()) {
             return ExitCode.FAILED;
         }
-        out.println("every operation was done or refused; nothing was judged");
+        out.println(
+                "every operation succeeded or was refused; ordeal try does not evaluate checks");
         return ExitCode.VALID;
     }
 

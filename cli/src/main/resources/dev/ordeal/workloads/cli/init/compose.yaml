@@ -13,10 +13,11 @@ ports: {client: %s}    # in their containers
 # For log-ins and ids from the server, see docs/reference/http-apis.md.
 operations:
   get: {http: GET /, ok: [2xx, 3xx, 4xx]}
-  # order: {http: "POST /products/{key}/orders", body: {order: "{value}"}, fail: [409]}
+  # order: {http: "POST /products/{key}/orders", body: {order: "{value}"}, refused: [409]}
   # orders: {http: "GET /products/{key}/orders", at: end}
 
-# Ordeal checks that no service fails, and that operations succeed after healing. A program of yours judges the answers:
+# Ordeal checks that no service crashes, and that requests work again after the faults.
+# Add your own rules in YAML (see docs/reference/checks-without-code.md), or as a program:
 # checks: {orders: [python3, check.py]}
 
 # ordeal explore also cuts the power of each service. Name those that need not survive that, such as a cache:

@@ -96,7 +96,7 @@ final class SeveralRunsTest {
     @Test
     void aSearchAsksForEachKindOfFaultOnce() {
         assertThat(ordeal(MANY_FAULTS + " --seed 5")).isEqualTo(2);
-        assertThat(last()).contains("partition was asked for and never effective");
+        assertThat(last()).contains("partition was requested, but never took effect");
 
         assertThat(ordeal(MANY_FAULTS + " --seeds 3..5")).as(out.toString()).isZero();
         assertThat(table()).hasSize(3).allMatch(line -> line.contains(" 0"));
@@ -110,7 +110,7 @@ final class SeveralRunsTest {
 
     @Test
     void aSearchWithoutAKindOfFaultIsUndecided() {
-        String missing = "never struck: clock, partition, pause";
+        String missing = "faults that never took effect: clock, partition, pause";
         String end = "UNDECIDED: 2 valid, 0 violated, 0 undecided, 0 failed, 0 not run; " + missing;
         assertThat(ordeal(MANY_FAULTS + " --seeds 5..6")).isEqualTo(2);
         assertThat(line("all 2 .*")).contains("pause 0", missing);

@@ -257,7 +257,7 @@ final class SearchPageWriter {
         summary.reach()
                 .milestones()
                 .forEach((what, isReached) ->
-                        sentences.add((isReached ? "Reached: " : "Never: ") + what));
+                        sentences.add((isReached ? "Reached: " : "Not reached: ") + what));
         return sentences;
     }
 }

@@ -115,6 +115,6 @@ public record SearchSummary(
         return reach.expected().entrySet().stream()
                 .filter(what -> !what.getValue())
                 .findFirst()
-                .map(what -> "never in any try: " + what.getKey());
+                .map(what -> "expected, but not seen in any try: " + what.getKey());
     }
 }
