@@ -190,6 +190,27 @@ final class ApplicationPlannerTest {
                 .doesNotHaveDuplicates();
     }
 
+    @Test
+    void aCallerRestartsWhileItsDatabaseIsDown() throws IOException {
+        tolerates = "{}";
+        List<Scenario> plans = tries(new GuidedPlans(space(Set.of())), 9, ExitCode.VALID);
+
+        assertThat(plans)
+                .anyMatch(plan ->
+                        strikesOf(plan, "kill one:db")
+                                .anyMatch(outage ->
+                                        strikesOf(plan, "(kill|stop) .*:api")
+                                                .anyMatch(restart ->
+                                                        outage.atNanos() < restart.atNanos()
+                                                                && restart.atNanos()
+                                                                        < outage.endNanos())));
+    }
+
+    private static Stream<Strike> strikesOf(Scenario plan, String faultPattern) {
+        return plan.plan().strikes().stream()
+                .filter(strike -> strike.fault().text().matches(faultPattern));
+    }
+
     private static List<String> faultsOf(Scenario plan) {
         return plan.plan().strikes().stream()
                 .map(strike -> strike.fault().text())

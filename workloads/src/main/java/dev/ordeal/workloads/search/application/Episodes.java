@@ -127,7 +127,9 @@ public final class Episodes {
         }
         long end = nowNanos;
         for (Combination cell : cells) {
-            end = Math.max(end, addFault(cell, onKey));
+            // The first of two faults has to last until the second comes.
+            boolean mayBeBrief = scale.includesBriefFaults() && cell.equals(cells.getLast());
+            end = Math.max(end, addFault(cell, onKey, mayBeBrief));
             nowNanos = rng.between(nowNanos, strikes.getLast().endNanos());
         }
         nowNanos = load.readAll(end, Math.max(fixed.gapNanos, operationNanos)) + 2 * operationNanos;
@@ -144,7 +146,7 @@ public final class Episodes {
     }
 
     /// @return when the application has probably recovered
-    private long addFault(Combination cell, Predicate<Operation> onKey) {
+    private long addFault(Combination cell, Predicate<Operation> onKey, boolean mayBeBrief) {
         GridFault column = cell.column();
         long gap = rng.logBetween(operationNanos / 3, 2 * operationNanos);
         long begin = nowNanos;
@@ -171,7 +173,7 @@ public final class Episodes {
                 !cell.hasDrawnDuration()
                         || (column.restarts()
                                 && !isIdle
-                                && scale.includesBriefFaults()
+                                && mayBeBrief
                                 && rng.percent(Weights.IMMEDIATE_RESTART_PERCENT));
         long duration = addStrike(cell, begin, isBrief ? MILLI : scale.draw(rng));
         long late = begin + duration - Math.max(duration / 20, 2 * LATER_BURST * gap);

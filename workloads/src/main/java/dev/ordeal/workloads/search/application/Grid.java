@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.application.GridFault.Stage;
+import dev.ordeal.workloads.search.strategy.Weights;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -179,10 +181,31 @@ public final class Grid {
 
     private List<List<Combination>> pairs(Rng rng) {
         pairTries++;
-        return Stream.generate(() -> shuffledSingleFaults(rng).stream().limit(2).toList())
+        return Stream.generate(() -> pair(rng))
                 .limit(PAIRS_PER_TRY)
                 .filter(pair -> !pair.isEmpty())
                 .toList();
+    }
+
+    /// Often a caller restarts while a service that it needs is down, which loses what it has kept in memory for a retry.
+    private List<Combination> pair(Rng rng) {
+        List<Combination> cells = shuffledSingleFaults(rng);
+        Optional<Combination> outage =
+                cells.stream()
+                        .filter(cell -> restartsCallee(cell) && cell.site().hasEvent())
+                        .findFirst();
+        Optional<Combination> restart =
+                cells.stream()
+                        .filter(cell ->
+                                cell.column().restarts()
+                                        && !restartsCallee(cell)
+                                        && !cell.site().hasEvent())
+                        .findFirst();
+        return outage.isPresent()
+                        && restart.isPresent()
+                        && rng.percent(Weights.RESTART_IN_OUTAGE_PERCENT)
+                ? List.of(outage.get(), restart.get())
+                : cells.stream().limit(2).toList();
     }
 
     /// Of one service, so that a finding can name it.

@@ -135,6 +135,9 @@ public final class Weights {
     public static final int PATIENT_CLIENTS_PERCENT = 80;
     public static final int AT_REPLICAS_PERCENT = 70;
 
+    // Grid
+    public static final int RESTART_IN_OUTAGE_PERCENT = 50;
+
     // TimeScale
     public static final int LONGEST_DURATION_PERCENT = 50;
     public static final int AROUND_TIMER_PERCENT = 70;
