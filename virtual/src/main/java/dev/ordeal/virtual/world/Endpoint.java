@@ -482,6 +482,10 @@ public final class Endpoint {
         return peer != null && peer.node.host == node.host;
     }
 
+    public boolean isClient() {
+        return isClient;
+    }
+
     public String peerMachine() {
         return peer == null ? "" : peer.node.name;
     }

@@ -6,8 +6,15 @@ package dev.ordeal.virtual.world;
 /// @param line the beginning of the line, if it is one of the log; otherwise empty
 /// @param decoded a second kind for a message of a known protocol: `call UPDATE box_event`, `reply POST /orders`; otherwise empty
 /// @param peer the machine to which a message goes; otherwise empty
+/// @param isFromClient whether it is a message of the side that opened the connection
 public record Event(
-        long nanos, String machine, String kind, String line, String decoded, String peer) {
+        long nanos,
+        String machine,
+        String kind,
+        String line,
+        String decoded,
+        String peer,
+        boolean isFromClient) {
     /// The first words of the kinds: bytes to another watched program, bytes to anybody else, and a line of the log.
     public static final String SEND = "send";
 
@@ -23,7 +30,7 @@ public record Event(
     public static final String ENCRYPTED_CALL = CALL + " outside over TLS";
 
     public Event(long nanos, String machine, String kind, String line) {
-        this(nanos, machine, kind, line, "", "");
+        this(nanos, machine, kind, line, "", "", false);
     }
 
     public static boolean isOfDisk(String kind) {

@@ -89,7 +89,8 @@ final class ConversationTest {
         "reply *, false"
     })
     void aBreakpointMatchesEitherKind(String kind, boolean stops) {
-        Event event = new Event(0, "one", "send INCR seat <32", "", "call INCR seat:#", "two");
+        Event event =
+                new Event(0, "one", "send INCR seat <32", "", "call INCR seat:#", "two", true);
         assertThat(new Breakpoint(kind, any -> true, 1, 0, false, call -> {}).count(event))
                 .isEqualTo(stops);
     }

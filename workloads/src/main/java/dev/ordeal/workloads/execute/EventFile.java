@@ -25,7 +25,8 @@ final class EventFile {
         Map<String, Integer> numbers = new LinkedHashMap<>();
         ByteBuffer bytes =
                 ByteBuffer.allocate(
-                                Integer.BYTES + events.size() * (Long.BYTES + 5 * Integer.BYTES))
+                                Integer.BYTES
+                                        + events.size() * (Long.BYTES + 5 * Integer.BYTES + 1))
                         .putInt(events.size());
         for (Event event : events) {
             bytes.putLong(event.nanos());
@@ -34,6 +35,7 @@ final class EventFile {
             bytes.putInt(numbers.computeIfAbsent(event.line(), text -> numbers.size()));
             bytes.putInt(numbers.computeIfAbsent(event.decoded(), text -> numbers.size()));
             bytes.putInt(numbers.computeIfAbsent(event.peer(), text -> numbers.size()));
+            bytes.put((byte) (event.isFromClient() ? 1 : 0));
         }
         try (DataOutputStream out =
                 new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
@@ -62,7 +64,8 @@ final class EventFile {
                                 texts[bytes.getInt()],
                                 texts[bytes.getInt()],
                                 texts[bytes.getInt()],
-                                texts[bytes.getInt()]));
+                                texts[bytes.getInt()],
+                                bytes.get() == 1));
             }
             return events;
         } catch (IOException e) {

@@ -105,7 +105,8 @@ final class CallEvents {
                 verb + " " + Shapes.ofMessage(head, size),
                 "",
                 connection.nameWrite(content),
-                connection.peerMachine());
+                connection.peerMachine(),
+                connection.isClient());
     }
 
     private static byte[] head(LinuxThread thread, List<Iovec> buffers, int most) {

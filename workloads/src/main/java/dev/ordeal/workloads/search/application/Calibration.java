@@ -21,22 +21,21 @@ import dev.ordeal.workloads.search.strategy.Weights;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What the survey has measured of a healthy application on fast machines. The first three are the medians of the most demanding kind of
 /// operation.
 ///
 /// @param wakeUpsPerSecond how often a timer woke one of its threads, which is the price of idle time
-/// @param callers the services that spoke first to another service during the load
+/// @param callers the services that sent messages on connections that they had opened
 /// @param completed the services that ended before the load, such as a migration
 /// @param replicated the services with three nodes or more that send messages to each other
 public record Calibration(
@@ -99,7 +98,7 @@ public record Calibration(
                 loadNanos,
                 wakeUps * SECOND / Math.max(SECOND, history.endNanos()),
                 causes,
-                callers(events, services, loadNanos),
+                callers(events, services),
                 completed(history, services, sites.keySet()),
                 services.all().stream()
                         .filter(service -> replicates(service, events))
@@ -107,22 +106,14 @@ public record Calibration(
                         .toList());
     }
 
-    private static List<String> callers(List<Event> events, Services services, long loadNanos) {
+    private static List<String> callers(List<Event> events, Services services) {
         Map<String, String> serviceOf = Site.servicesByNode(services);
-        Set<List<String>> directions = new HashSet<>();
-        Set<String> callers = new TreeSet<>();
-        for (Event event : events) {
-            String from = serviceOf.get(event.machine());
-            String to = serviceOf.get(event.peer());
-            if (from != null
-                    && to != null
-                    && event.nanos() >= loadNanos
-                    && !directions.contains(List.of(to, from))) {
-                directions.add(List.of(from, to));
-                callers.add(from);
-            }
-        }
-        return List.copyOf(callers);
+        return events.stream()
+                .filter(Event::isFromClient)
+                .flatMap(event -> Stream.ofNullable(serviceOf.get(event.machine())))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static boolean replicates(Service service, List<Event> events) {
