@@ -206,6 +206,19 @@ final class ApplicationPlannerTest {
                                                                         < outage.endNanos())));
     }
 
+    @Test
+    void theServiceWithADiskLosesPowerFirst() throws IOException {
+        tolerates = "{}";
+        List<Scenario> plans = tries(new GuidedPlans(space(Set.of())), 25, ExitCode.VALID);
+
+        assertThat(
+                        plans.stream()
+                                .flatMap(plan -> strikesOf(plan, "power silent:.*"))
+                                .map(strike -> strike.fault().text())
+                                .distinct())
+                .containsExactly("power silent:db", "power silent:api");
+    }
+
     private static Stream<Strike> strikesOf(Scenario plan, String faultPattern) {
         return plan.plan().strikes().stream()
                 .filter(strike -> strike.fault().text().matches(faultPattern));

@@ -208,9 +208,15 @@ public final class Grid {
                 : cells.stream().limit(2).toList();
     }
 
-    /// Of one service, so that a finding can name it.
+    /// Of one service, so that a finding can name it. Services that write to their disk have most to lose, and come first.
     private List<List<Combination>> powerFailures(Rng rng) {
+        Set<String> stateful =
+                sites.stream()
+                        .filter(site -> site.kind() == Site.Kind.DISK && !rare.contains(site))
+                        .map(Site::service)
+                        .collect(Collectors.toSet());
         List<Combination> queue = queue(Stage.POWER, rng);
+        queue.sort(byUrgency().thenComparing(cell -> !stateful.contains(cell.site().service())));
         return take(
                 queue.stream()
                         .filter(cell ->
@@ -244,17 +250,19 @@ public final class Grid {
     private List<Combination> queue(Stage stage, Rng rng) {
         List<Combination> cells = of(stage);
         Collections.shuffle(cells, rng.random());
-        Comparator<Combination> urgency =
-                Comparator.comparingInt(this::round).thenComparing(cell -> !isPromising(cell));
-        cells.sort(urgency);
+        cells.sort(byUrgency());
         Map<String, Integer> lengths = new HashMap<>();
         Map<Combination, Integer> places = new HashMap<>();
         cells.stream()
                 .filter(cell -> !cell.site().equals(Site.EVERYWHERE))
                 .forEach(cell ->
                         places.put(cell, lengths.merge(cell.site().service(), 1, Integer::sum)));
-        cells.sort(urgency.thenComparingInt(cell -> places.getOrDefault(cell, 0)));
+        cells.sort(byUrgency().thenComparingInt(cell -> places.getOrDefault(cell, 0)));
         return cells;
+    }
+
+    private Comparator<Combination> byUrgency() {
+        return Comparator.comparingInt(this::round).thenComparing(cell -> !isPromising(cell));
     }
 
     /// Most bugs of applications lie between two calls of one request or job, or in the retry after a lost response.
