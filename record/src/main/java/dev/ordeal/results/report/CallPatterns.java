@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,9 @@ final class CallPatterns {
 
     /// No timeout is assumed to be shorter.
     private static final long LATE_NANOS = 50_000_000;
+
+    /// A shorter wait may still end in a timeout.
+    private static final long STUCK_NANOS = 30_000_000_000L;
 
     /// The calls of the evidence are compared with all others, so only so many of them count.
     private static final int MAX_CALLS = 200;
@@ -203,6 +207,43 @@ final class CallPatterns {
 
     private static String service(String node) {
         return node.replaceFirst("-?\\d+$", "");
+    }
+
+    /// A connection vanished while a service waited for a response, and the service never made that call again.
+    Optional<String> waitsForever(List<Timeline.Strike> strikes) {
+        Map<List<String>, ServiceCall> lastOfKind = new LinkedHashMap<>();
+        calls.forEach(call -> lastOfKind.put(List.of(call.from(), call.to(), call.name()), call));
+        return lastOfKind.values().stream()
+                .filter(call -> call.answeredNanos() == Operation.NEVER)
+                .flatMap(call -> waitsForever(call, strikes).stream())
+                .findFirst();
+    }
+
+    private Optional<String> waitsForever(ServiceCall call, List<Timeline.Strike> strikes) {
+        List<Timeline.Strike> later =
+                strikes.stream().filter(strike -> strike.fromNanos() >= call.sentNanos()).toList();
+        if (later.stream()
+                .anyMatch(strike ->
+                        strike.nodes().contains(call.from()) && !strike.ending().isEmpty())) {
+            return Optional.empty();
+        }
+        return later.stream()
+                .filter(strike ->
+                        strike.hits(call.to(), "power silent")
+                                || strike.hits(call.to(), "tcp forget")
+                                || strike.hits(call.from(), "tcp forget"))
+                .findFirst()
+                .filter(strike -> visibleNanos - strike.fromNanos() > STUCK_NANOS)
+                .map(strike ->
+                        "%s sent %s to %s, and %s without a FIN or a reset before the response arrived. The record has no later %s from %1$s, so it may be waiting without a timeout."
+                                .formatted(
+                                        call.from(),
+                                        quoted(call),
+                                        call.to(),
+                                        strike.kind().equals("power")
+                                                ? call.to() + " lost power"
+                                                : "the connection was dropped",
+                                        quoted(call.name())));
     }
 
     /// A service gave up waiting for a response, and later sent another request on that connection.

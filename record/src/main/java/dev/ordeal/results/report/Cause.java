@@ -43,6 +43,7 @@ record Cause(String lead, List<String> faults, List<String> observations) {
                                         .flatMap(RequestLanes::race)
                                         .map(race -> race.endsWith(".") ? race : race + "."),
                                 calls.interrupted(strikes),
+                                calls.waitsForever(strikes),
                                 calls.reusedConnection()
                                         .or(() -> new LocalAnswers(run).sentence(violation)),
                                 calls.repeated(strikes).or(() -> calls.interruptedJob(strikes)),

@@ -63,10 +63,14 @@ final class CauseTest {
     }
 
     private void strike(long at, String kind, String node) {
+        strike(at, kind, "one", node);
+    }
+
+    private void strike(long at, String kind, String variant, String node) {
         String fields =
-                "'process':'nemesis','type':'info','f':'%s','value':{'strike':%s,'phase':'%s','fault':'%s one','nodes':['%s']}";
-        event(at, fields, kind, at, "strike", kind, node);
-        event(at + 1, fields, kind, at, "heal", kind, node);
+                "'process':'nemesis','type':'info','f':'%s','value':{'strike':%s,'phase':'%s','fault':'%s %s','nodes':['%s']}";
+        event(at, fields, kind, at, "strike", kind, variant, node);
+        event(at + 1, fields, kind, at, "heal", kind, variant, node);
     }
 
     private void message(long at, String from, int fromPort, String to, int toPort, String text)
@@ -360,5 +364,21 @@ final class CauseTest {
 
         call(30, 40, 100, "queue", "POP jobs", "8");
         assertThat(brief("lost write", 0, 1)).doesNotContain("a job of");
+    }
+
+    @Test
+    void aCallThatASilentPowerFailureLeftOpenMayLackATimeout() throws IOException {
+        write(10, 20, "api", 7);
+        call(12, 14, 40_000, "queue", "TAKE jobs", "JOB 1");
+        message(25, "api", 40_000, "queue", 1, "TAKE jobs");
+        strike(30, "power", "silent", "queue");
+        read(60_000, 60_010, "api", null);
+
+        assertThat(brief("stale read", 0, 1))
+                .contains(
+                        "api sent `TAKE jobs` to queue, and queue lost power", "without a timeout");
+
+        call(5_000, 5_002, 40_001, "queue", "TAKE jobs", "JOB 2");
+        assertThat(brief("stale read", 0, 1)).doesNotContain("without a timeout");
     }
 }
