@@ -261,7 +261,10 @@ public final class Episodes {
         boolean isAfter =
                 !(cell.fault() instanceof CallFault)
                         && !losesReply
-                        && rng.percent(Weights.AFTER_EVENT_PERCENT);
+                        && rng.percent(
+                                cell.column() == GridFault.PAUSE && !site.onlyReads()
+                                        ? Weights.PAUSE_AFTER_WRITE_PERCENT
+                                        : Weights.AFTER_EVENT_PERCENT);
         return new Trigger(site.event(), nth, isAfter).at(service);
     }
 

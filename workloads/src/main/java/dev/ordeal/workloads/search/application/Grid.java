@@ -173,9 +173,12 @@ public final class Grid {
         endings.remove(ending);
         endings.add(ending);
         queue.removeIf(cell -> cell.column().ending() != ending);
-        // Broken connections are cheap, and hit other messages each time, so every such try has
-        // them.
-        queue.sort(Comparator.comparing(cell -> cell.column() != GridFault.BROKEN_CONNECTIONS));
+        // Broken connections often crash a program, which would hide what delays alone can show.
+        // They are cheap and hit other messages each time, so all later tries have them.
+        boolean isFirstTry = queue.stream().allMatch(cell -> planned(cell) == 0);
+        Comparator<Combination> breaksLast =
+                Comparator.comparing(cell -> cell.column() == GridFault.BROKEN_CONNECTIONS);
+        queue.sort(isFirstTry ? breaksLast : breaksLast.reversed());
         return take(queue, FAULTS_PER_TRY);
     }
 

@@ -148,6 +148,9 @@ public final class Weights {
     /// After one call is before the next, so an even draw would miss a quarter of the gaps between calls.
     public static final int AFTER_EVENT_PERCENT = 85;
 
+    /// A pause does most harm before a write, when what the program has read or locked goes stale.
+    public static final int PAUSE_AFTER_WRITE_PERCENT = 15;
+
     public static final int LEADING_OPERATION_PERCENT = 35;
     public static final List<Integer> OCCURRENCES_OF_AMBIGUOUS_EVENT = List.of(1, 1, 2, 2, 3, 4);
 
