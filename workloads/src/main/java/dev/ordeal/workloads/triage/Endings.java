@@ -79,7 +79,8 @@ final class Endings {
         return from(Math.max(0, last.getFirst().atNanos() - LEAD_NANOS), plan, last);
     }
 
-    private static Scenario from(long cut, Scenario plan, List<Strike> last) {
+    /// The plan from this time on, with only these strikes.
+    static Scenario from(long cut, Scenario plan, List<Strike> last) {
         List<Arrival> arrivals =
                 plan.plan().arrivals().stream()
                         .filter(it -> it.atNanos() >= cut)

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.triage;
 
+import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.NodeId;
@@ -105,6 +106,9 @@ final class Shrinker {
         if (!isSimulated) {
             // Each run of real programs takes seconds. So the steps come first that make all later
             // runs short, or that decide the id of the bug.
+            if (best.timing() != null && best.timing().startsFast()) {
+                isolateEpisode();
+            }
             endAtEvidence();
             take(Endings.ofLastRound(best));
             milderFaults();
@@ -164,6 +168,23 @@ final class Shrinker {
     /// Replaces the planned strikes by those of the last run, with their actual times and nodes.
     private void fixStrikes() {
         take(Stream.of(best.withStrikes(outcome.strikes())));
+    }
+
+    /// Looks for the one fault episode of an application that shows the bug: where the evidence is, or else by bisection.
+    private void isolateEpisode() {
+        History history = outcome.history();
+        long loadNanos = Features.phaseNanos(history, RunPhase.LOAD);
+        LongStream invocations =
+                result().violation().evidence().stream()
+                        .flatMap(evidence -> evidence.operations().stream())
+                        .mapToLong(history::invokedNanos);
+        LongStream evidenceTimes =
+                LongStream.concat(LongStream.of(Branching.evidenceNanos(result())), invocations);
+        take(new Excerpts(best).before(evidenceTimes.map(nanos -> nanos - loadNanos)));
+        boolean isSmaller = true;
+        while (isSmaller) {
+            isSmaller = take(new Excerpts(best).halves()).isPresent();
+        }
     }
 
     /// Leaves out what came after the evidence. The run is the same until then.

@@ -108,7 +108,9 @@ record ExploredRuns(Violations violations, NightTriage triage, Path results, Pri
                 Journal.begin(command.journalDirectory(space, results), space.base(), corpus)) {
             Exploration exploration =
                     new Exploration(space, journal, results, violations.known(), listener);
-            summary = exploration.run(new Threads(), budget, command.shrinking(budget), mostTries);
+            summary =
+                    exploration.run(
+                            new Threads(), budget, command.shrinking(space, budget), mostTries);
             exploration.saveCorpus(corpus);
         }
         summary.results().forEach((result, tries) -> turn.count(result, tries));

@@ -84,7 +84,7 @@ public final class ExploreCommand extends OrdealCommand {
             names = "--shrink",
             paramLabel = "DURATION",
             description =
-                    "Roughly how long to spend shrinking and explaining a violation, even if the budget has run out. With 0s, it is only reproduced. Default: a quarter of the budget, at least 30s and at most 2m.")
+                    "Roughly how long to spend shrinking and explaining a violation, even if the budget has run out. With 0s, it is only reproduced. Default: a quarter of the budget, from 30s to 2m; for an application half, up to 10m.")
     private @Nullable Duration shrink;
 
     @Option(
@@ -167,7 +167,9 @@ public final class ExploreCommand extends OrdealCommand {
             record.announceDownload(Choices.system(space.base().system()));
             Interrupt handler = Interrupt.stopping(" the search", exploration::interrupt, messages);
             try (handler) {
-                summary = exploration.run(master.campaign(), budget, shrinking(budget), mostTries);
+                summary =
+                        exploration.run(
+                                master.campaign(), budget, shrinking(space, budget), mostTries);
             }
         }
         SearchText.print(summary, messages);
@@ -188,11 +190,13 @@ public final class ExploreCommand extends OrdealCommand {
         return summary.exitCode().number();
     }
 
-    /// The time for each violation of a search with this budget.
-    public Duration shrinking(Duration ofSearch) {
-        return shrink == null
-                ? Duration.ofSeconds(Math.clamp(ofSearch.toSeconds() / 4, 30, 120))
-                : shrink;
+    /// The time for each violation of a search with this budget. One try of an application can take minutes.
+    public Duration shrinking(Space space, Duration ofSearch) {
+        long seconds =
+                Space.isApplication(space.base())
+                        ? Math.clamp(ofSearch.toSeconds() / 2, 30, 600)
+                        : Math.clamp(ofSearch.toSeconds() / 4, 30, 120);
+        return shrink == null ? Duration.ofSeconds(seconds) : shrink;
     }
 
     /// What the options let a search draw.

@@ -56,7 +56,7 @@ public record Space(
     }
 
     /// Whether a system is searched as an application: several services without a leader, or a single node with a load of its own.
-    static boolean isApplication(RunSpec spec) {
+    public static boolean isApplication(RunSpec spec) {
         return !(Systems.named(spec.system()).orElseThrow() instanceof Leadership)
                 && (spec.services().all().size() > 1
                         || (spec.nodes() == 1 && spec.workload().own().isPresent()));
