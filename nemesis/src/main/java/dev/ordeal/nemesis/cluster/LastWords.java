@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -23,6 +24,7 @@ final class LastWords {
             Pattern.compile(
                     "(?i)\\b(exiting|shutting down|shut down|shutdown|stopped|exit code)\\b");
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+    private static final Pattern CARET = Pattern.compile("\\s*\\^+\\s*");
     private static final String CAUSED_BY = "Caused by: ";
     private static final String TRACEBACK = "Traceback (";
 
@@ -60,6 +62,25 @@ final class LastWords {
     ///
     /// @param recent so many of the last lines were written without a long silence between them
     String reason(int recent) {
+        return uncaughtInNodeJs().orElseGet(() -> firstError(recent));
+    }
+
+    /// Node.js marks the statement that threw with a caret, prints the error below it, and ends with its own version.
+    private Optional<String> uncaughtInNodeJs() {
+        if (!NodeLog.lastLine(lines).startsWith("Node.js v")) {
+            return Optional.empty();
+        }
+        List<String> belowCaret =
+                lines.reversed().stream()
+                        .takeWhile(line -> !CARET.matcher(line).matches())
+                        .toList()
+                        .reversed();
+        return belowCaret.size() == lines.size()
+                ? Optional.empty()
+                : belowCaret.stream().filter(line -> !line.isBlank()).findFirst();
+    }
+
+    private String firstError(int recent) {
         List<String> shapes = entries.stream().map(Entry::shape).toList();
         for (int i = Math.max(0, entries.size() - MAX_ENTRIES); i < entries.size(); i++) {
             Entry entry = entries.get(i);

@@ -100,4 +100,24 @@ final class LastWordsTest {
     void anEmptyLogHasNoReason() {
         assertThat(reason("")).isEmpty();
     }
+
+    @Test
+    void nodeJsNamesItsUncaughtErrorAboveItsVersion() {
+        String log =
+                """
+                listening
+                node:events:502
+                      throw er; // Unhandled 'error' event
+                      ^
+
+                Error: read ETIMEDOUT
+                    at TCP.onStreamRead (node:internal/stream_base_commons:218:20) {
+                  errno: -110
+                }
+
+                Node.js v20.20.2
+                """;
+
+        assertThat(reason(log)).isEqualTo("Error: read ETIMEDOUT");
+    }
 }
