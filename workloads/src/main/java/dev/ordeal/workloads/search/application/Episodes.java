@@ -38,6 +38,8 @@ public final class Episodes {
 
     private static final int FIRST_BURST = 10;
     private static final int LATER_BURST = 4;
+    private static final int BURSTS_WITH_BROKEN_CONNECTIONS = 3;
+    private static final long RECONNECT_NANOS = 500 * MILLI;
     private static final long SURVEY_IDLE_NANOS = 10 * SECOND;
 
     /// Workers have no port that tells when they are ready, and would still be starting during the first episode.
@@ -122,6 +124,10 @@ public final class Episodes {
             addOverlap(cells.getFirst(), onKey);
             return;
         }
+        if (cells.size() == 1 && cells.getFirst().column() == GridFault.BROKEN_CONNECTIONS) {
+            addBrokenConnections(cells.getFirst(), onKey);
+            return;
+        }
         if (rng.percent(Weights.QUIET_TIME_PERCENT)) {
             addQuietTime();
         }
@@ -132,7 +138,7 @@ public final class Episodes {
             end = Math.max(end, addFault(cell, onKey, mayBeBrief));
             nowNanos = rng.between(nowNanos, strikes.getLast().endNanos());
         }
-        nowNanos = load.readAll(end, Math.max(fixed.gapNanos, operationNanos)) + 2 * operationNanos;
+        addReads(end);
     }
 
     private void addOverlap(Combination cell, Predicate<Operation> onKey) {
@@ -140,8 +146,23 @@ public final class Episodes {
         long end = burst(nowNanos, FIRST_BURST + LATER_BURST, operationNanos, onKey, cause(cell));
         addStrike(cell, nowNanos, held);
         addStrike(cell, (nowNanos + end) / 2, held);
+        addReads(end + held);
+    }
+
+    /// It matters at which byte of which message a connection ends, so it has to break many times. Operations come slowly enough for
+    /// services to reconnect in between.
+    private void addBrokenConnections(Combination cell, Predicate<Operation> onKey) {
+        for (int i = 0; i < affordable(BURSTS_WITH_BROKEN_CONNECTIONS); i++) {
+            long gap = rng.logBetween(operationNanos, operationNanos + RECONNECT_NANOS);
+            long end = burst(nowNanos + MILLI, 3 * FIRST_BURST, gap, onKey, "");
+            addStrike(cell, nowNanos, end - nowNanos + SECOND);
+            addReads(strikes.getLast().endNanos() + recoveryNanos(cell.column()));
+        }
+    }
+
+    private void addReads(long fromNanos) {
         nowNanos =
-                load.readAll(end + held, Math.max(fixed.gapNanos, operationNanos))
+                load.readAll(fromNanos, Math.max(fixed.gapNanos, operationNanos))
                         + 2 * operationNanos;
     }
 
