@@ -122,7 +122,7 @@ final class ReleasedFilesTest {
                                     journal,
                                     results,
                                     new KnownBugs(List.of()),
-                                    finding -> true)
+                                    finding -> {})
                             .run(new Threads(), Duration.ofDays(1), Duration.ZERO, 4);
             assertThat(summary.tries()).isEqualTo(4);
             assertThat(summary.discoveries())

@@ -74,9 +74,8 @@ record ExploredRuns(Violations violations, NightTriage triage, Path results, Pri
                     }
 
                     @Override
-                    public boolean found(Confirmed finding) {
+                    public void found(Confirmed finding) {
                         add(finding);
-                        return true;
                     }
 
                     @Override

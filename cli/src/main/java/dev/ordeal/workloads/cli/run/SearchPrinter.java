@@ -50,7 +50,7 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     }
 
     @Override
-    public boolean found(Confirmed finding) {
+    public void found(Confirmed finding) {
         RunDirectory run = finding.directory();
         line.close();
         record.printViolation(finding.judged(), run);
@@ -63,7 +63,6 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
                         + finding.signature().id()
                         + ": "
                         + Printable.line(finding.signature().title()));
-        return keepGoing;
     }
 
     @Override

@@ -112,7 +112,7 @@ final class JournalTest {
                                     journal,
                                     directory,
                                     new KnownBugs(List.of()),
-                                    finding -> true)
+                                    finding -> {})
                             .run(new Threads(), Duration.ofDays(1), Duration.ZERO, 3);
 
             assertThat(summary.tries()).isEqualTo(3);

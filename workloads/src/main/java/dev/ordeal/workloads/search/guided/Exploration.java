@@ -38,10 +38,10 @@ public final class Exploration {
     public interface Listener extends Triage.Listener {
         default void tried(Progress progress) {}
 
-        /// Takes a new bug, and tells whether the search goes on.
-        boolean found(Confirmed finding);
+        /// Takes a new bug.
+        void found(Confirmed finding);
 
-        /// Whether [#found] is certain to end the search.
+        /// Whether the first new bug ends the search.
         default boolean stopsAtNewBug() {
             return false;
         }
@@ -168,11 +168,10 @@ public final class Exploration {
                 new Search.Listener<TryResult>() {
                     @Override
                     public boolean accept(TryResult result) {
-                        if (result.bugs().stream().anyMatch(seenBugs::needsTriage)
-                                || !result.maskingChecks().isEmpty()) {
+                        boolean mayBeNew = result.bugs().stream().anyMatch(seenBugs::needsTriage);
+                        if (mayBeNew || !result.maskingChecks().isEmpty()) {
                             waiting.add(result);
-                            if (listener.stopsAtNewBug()
-                                    && result.bugs().stream().anyMatch(seenBugs::needsTriage)) {
+                            if (mayBeNew && listener.stopsAtNewBug()) {
                                 ofTries.cancelAfter(WAIT_FOR_OTHER_TRIES);
                             }
                             return false;
@@ -226,7 +225,8 @@ public final class Exploration {
             }
             if (found instanceof Confirmed confirmed) {
                 page.explain(confirmed);
-                goesOn = listener.found(confirmed);
+                listener.found(confirmed);
+                goesOn = !listener.stopsAtNewBug();
                 return seen;
             }
             listener.note("it is the known bug " + found.signature().id());
