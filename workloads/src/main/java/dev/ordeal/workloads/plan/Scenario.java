@@ -123,6 +123,11 @@ public record Scenario(
                         .toList();
     }
 
+    /// Whether it is a try of an application, as opposed to one of a replicated store or a plain run.
+    public boolean testsApplication() {
+        return timing != null && timing.startsFast();
+    }
+
     public Scenario withRules(RunRules others) {
         return new Scenario(spec, conditions, deliveries, plan, disk, timing, others);
     }

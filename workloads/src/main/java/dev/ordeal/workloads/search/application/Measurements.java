@@ -44,8 +44,7 @@ public record Measurements(
     public static Measurements of(Scenario plan, Outcome outcome) {
         History history = outcome.history();
         Services services = plan.spec().services();
-        boolean isApplication =
-                plan.timing() != null && plan.timing().startsFast() && outcome.cut() == null;
+        boolean isApplication = plan.testsApplication() && outcome.cut() == null;
         Map<Site, Long> sites =
                 isApplication
                         ? Site.allOf(
