@@ -491,8 +491,10 @@ public final class Endpoint {
     }
 
     /// The [decoded name][Event#decoded] of a write that is about to happen.
-    public String nameWrite(Supplier<byte[]> bytes) {
-        if (isClient && !leadsToWatched() && isTlsApplicationData(bytes.get())) {
+    ///
+    /// @param head the first bytes of the write
+    public String nameWrite(byte[] head, Supplier<byte[]> bytes) {
+        if (isClient && !leadsToWatched() && isTlsApplicationData(head)) {
             return Event.ENCRYPTED_CALL;
         }
         if (conversation == null || !conversation.isDecoded()) {

@@ -33,7 +33,8 @@ final class ConversationTest {
     }
 
     private static String name(Endpoint end, String text) {
-        return end.nameWrite(() -> text.getBytes(UTF_8));
+        byte[] bytes = text.getBytes(UTF_8);
+        return end.nameWrite(bytes, () -> bytes);
     }
 
     private static String write(Endpoint end, String text) throws IOException {
@@ -79,6 +80,18 @@ final class ConversationTest {
         write(server, "what?\n");
         assertThat(write(client, INCR)).isEmpty();
         assertThat(recorded()).singleElement().asString().contains("(not decoded)");
+    }
+
+    @Test
+    void onlyTlsApplicationDataToAnOutsideServiceIsAnEncryptedCall() {
+        String handshake = "\u0016\u0003\u0001";
+        String applicationData = "\u0017\u0003\u0003";
+        assertThat(name(client, applicationData)).isEqualTo(Event.ENCRYPTED_CALL);
+        assertThat(name(client, handshake)).isEmpty();
+        assertThat(name(server, applicationData)).isEmpty();
+
+        machines.two.isWatched = true;
+        assertThat(name(client, applicationData)).isEmpty();
     }
 
     @ParameterizedTest

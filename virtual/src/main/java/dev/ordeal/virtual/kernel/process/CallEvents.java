@@ -104,7 +104,7 @@ final class CallEvents {
                 program.name,
                 verb + " " + Shapes.ofMessage(head, size),
                 "",
-                connection.nameWrite(content),
+                connection.nameWrite(head, content),
                 connection.peerMachine(),
                 connection.isClient());
     }
