@@ -623,14 +623,8 @@
 
   <profiles>
     <profile>
-      <!-- The compiler's lint, Error Prone, NullAway and the format. A user's build, which leaves out the tests, has none of them;
-           -P-lint turns them off in any other. -->
+      <!-- The compiler's lint, Error Prone, NullAway and the format. -->
       <id>lint</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
       <modules>
         <module>lint</module>
       </modules>

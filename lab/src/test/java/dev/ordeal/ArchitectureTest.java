@@ -25,12 +25,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks which package may depend on which, as in the table of modules in docs/inside/architecture.md. The test is in this module
 /// because only this one depends on all others.
+@Tag("landing")
 final class ArchitectureTest {
     /// The packages of each module. A package that is listed twice belongs to the module that lists more of its name.
     private static final List<String> MODULES =

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the simulator, the swarm and the shrinker with another system than our own.
-@Tag("landing")
+@Tag("nightly")
 final class PrimaryBackupTest {
 
     private static Judgement judged(Scenario plan) {
@@ -87,7 +87,6 @@ final class PrimaryBackupTest {
     }
 
     @Test
-    @Tag("nightly")
     void correctSystemRaisesNoAlarm() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             assertThat(violation(scenario(seed, null))).as("seed %s", seed).isEmpty();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("landing")
+@Tag("nightly")
 final class NightlyCommandTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -82,7 +82,6 @@ final class NightlyCommandTest {
     }
 
     @Test
-    @Tag("nightly")
     void aSuiteCanFailUntilAViolationIsListed() throws IOException {
         String stale = ", rate: 2000, keys: 1, bug: backup-reads";
         String strict = "fail_on: unlisted";

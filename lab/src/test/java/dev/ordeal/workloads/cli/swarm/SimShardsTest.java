@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests `ordeal sim --shard`, and what `ordeal merge` makes of its results.
+@Tag("landing")
 final class SimShardsTest {
     /// The third of these seeds is the first with a violation.
     private static final String SIM = "sim register --seeds 53..58 --bug local-read --time 4s";
