@@ -4,6 +4,7 @@ import static dev.ordeal.workloads.search.strategy.Window.SECOND;
 
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.application.Episodes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -12,11 +13,9 @@ import java.util.stream.Stream;
 /// Successive strikes of an application's plan with their operations, moved to its beginning. Its fault episodes are mostly independent, and
 /// the damage of any one may show only in the final reads.
 final class Excerpts {
-    /// For services that are still starting when the load begins.
-    private static final long WARM_UP_NANOS = 5 * SECOND;
 
     /// A strike without a trigger comes after the operations that prepare it.
-    private static final long LEAD_NANOS = 3 * SECOND;
+    private static final long LEAD_NANOS = Episodes.BEFORE_IDLE_STRIKE_NANOS + SECOND;
 
     private static final int MAX_SUSPECTS = 2;
 
@@ -71,6 +70,6 @@ final class Excerpts {
                                         .filter(arrival -> arrival.atNanos() >= beginNanos)
                                         .toList())
                         .until(endNanos);
-        return Endings.from(Math.max(0, beginNanos - WARM_UP_NANOS), part, kept);
+        return Endings.from(Math.max(0, beginNanos - Episodes.WARM_UP_NANOS), part, kept);
     }
 }

@@ -43,7 +43,10 @@ public final class Episodes {
     private static final long SURVEY_IDLE_NANOS = 10 * SECOND;
 
     /// Workers have no port that tells when they are ready, and would still be starting during the first episode.
-    private static final long WARM_UP_NANOS = 5 * SECOND;
+    public static final long WARM_UP_NANOS = 5 * SECOND;
+
+    /// Between a burst and a fault that strikes an idle service.
+    public static final long BEFORE_IDLE_STRIKE_NANOS = 2 * SECOND;
 
     /// Bursts are shorter if an operation has more messages than this.
     private static final long MESSAGES_OF_CHEAP_OPERATION = 20;
@@ -187,7 +190,7 @@ public final class Episodes {
         long latestBegin =
                 burst(begin + MILLI, isIdle ? LATER_BURST : FIRST_BURST, gap, onKey, cause(cell));
         if (isIdle) {
-            begin = latestBegin + Math.min(scale.maxNanos(), 2 * SECOND);
+            begin = latestBegin + Math.min(scale.maxNanos(), BEFORE_IDLE_STRIKE_NANOS);
             latestBegin = begin;
         }
         boolean isBrief =
