@@ -90,6 +90,13 @@ final class BugIdTest {
                 .isEqualTo("[N N N N:N] May not open");
     }
 
+    @Test
+    void unsupportedSystemCallsBeforeACrashAreNoPartOfItsBug() {
+        String remark = "; perhaps because of a limit of virtual time: unsupported system call";
+        assertThat(BugId.symptom(BugId.NODES, "gap in the log" + remark))
+                .isEqualTo("gap in the log");
+    }
+
     /// Suites list bugs by their id.
     @Test
     void theIdIsStable() {

@@ -38,6 +38,10 @@ public record BugId(String system, String check, String symptom, FaultClass need
                     "\\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"
                             + "(?=[ ,/-]+([A-Z][a-z]{2} +)?N\\b)");
 
+    /// What `NodeWatch` appends to a crash message. The same crash has other remarks at another time, and none on real processes.
+    private static final Pattern SIMULATION_REMARKS =
+            Pattern.compile("; perhaps because of a limit of virtual time: .*");
+
     /// The bug that the verdict of a run names.
     public static Optional<BugId> first(Scenario plan, Judgement judgement) {
         return judgement.violated().stream().flatMap(finding -> in(plan, finding)).findFirst();
@@ -119,7 +123,7 @@ public record BugId(String system, String check, String symptom, FaultClass need
     /// stay: G1a is not G2.
     static String symptom(String check, String name) {
         if (check.equals(NODES)) {
-            return withoutNumbers(name);
+            return withoutNumbers(SIMULATION_REMARKS.matcher(name).replaceFirst(""));
         }
         return check.equals("linearizable register") && name.equals("wrong refusal")
                 ? "stale read"
