@@ -17,10 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that `./ordeal verify` confirms correct verdicts and rejects changed ones.
+@Tag("landing")
 final class VerifyCommandTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PAIRS = 6;
