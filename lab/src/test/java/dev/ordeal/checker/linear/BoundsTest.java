@@ -20,12 +20,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every engine stops at every kind of bound, names it, and keeps its results. The clock of these tests advances when it is read.
+@Tag("landing")
 class BoundsTest {
     private static final Model<?> REGISTER = new Register("register");
     private static final int OPERATIONS = 3000;

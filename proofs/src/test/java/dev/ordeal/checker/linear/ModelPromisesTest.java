@@ -15,12 +15,14 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests the promises of models about later states, which the search uses to abandon states, in all states that random histories
 /// reach. A wrong promise would cause a wrong verdict.
+@Tag("landing")
 class ModelPromisesTest {
     private static final int HISTORIES = 60;
     private static final int MAX_STATES = 40;

@@ -20,10 +20,12 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the cores of histories with up to 200 operations. The verifier confirms each core, and for each of its operations there is
 /// an order of the rest.
+@Tag("landing")
 class SmallCoresTest {
     private static final RotatingWindow WINDOW =
             RotatingWindow.of("histories with small cores", 20_000, 400);

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 /// Successive strikes of an application's plan with their operations, moved to its beginning. Its fault episodes are mostly independent, and
 /// the damage of any one may show only in the final reads.
 final class Excerpts {
-
     /// A strike without a trigger comes after the operations that prepare it.
     private static final long LEAD_NANOS = Episodes.BEFORE_IDLE_STRIKE_NANOS + SECOND;
 
