@@ -5,6 +5,9 @@ import java.util.Map;
 
 /// Explains the exit codes of processes.
 public final class ExitWords {
+    /// Separates the reason of a crash from the remarks of the simulation, such as an unsupported system call.
+    public static final String BEFORE_REMARKS = "; perhaps because of a limit of virtual time: ";
+
     private static final int SIGNALLED = 128;
 
     private static final Map<Long, String> SIGNALS =

@@ -257,9 +257,7 @@ final class NodeWatch implements AutoCloseable {
                     others.subList(Math.max(0, others.size() - MAX_REMARKS), others.size());
             return last.isEmpty()
                     ? reason
-                    : reason
-                            + "; perhaps because of a limit of virtual time: "
-                            + String.join("; ", last);
+                    : reason + ExitWords.BEFORE_REMARKS + String.join("; ", last);
         }
 
         /// Whether its last end came with a failure in the log, such as a panic, or with a failed assertion.

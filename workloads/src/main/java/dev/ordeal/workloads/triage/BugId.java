@@ -5,6 +5,7 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.nemesis.cluster.ExitWords;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -38,9 +39,9 @@ public record BugId(String system, String check, String symptom, FaultClass need
                     "\\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"
                             + "(?=[ ,/-]+([A-Z][a-z]{2} +)?N\\b)");
 
-    /// What `NodeWatch` appends to a crash message. The same crash has other remarks at another time, and none on real processes.
+    /// The same crash has other remarks at another time, and none on real processes.
     private static final Pattern SIMULATION_REMARKS =
-            Pattern.compile("; perhaps because of a limit of virtual time: .*");
+            Pattern.compile(Pattern.quote(ExitWords.BEFORE_REMARKS) + ".*");
 
     /// The bug that the verdict of a run names.
     public static Optional<BugId> first(Scenario plan, Judgement judgement) {
