@@ -124,7 +124,7 @@ public record Scenario(
     }
 
     /// Whether it is a try of an application, as opposed to one of a replicated store or a plain run.
-    public boolean testsApplication() {
+    public boolean isApplicationTry() {
         return timing != null && timing.startsFast();
     }
 

@@ -106,7 +106,7 @@ final class Shrinker {
         if (!isSimulated) {
             // Each run of real programs takes seconds. So the steps come first that make all later
             // runs short, or that decide the id of the bug.
-            if (best.testsApplication()) {
+            if (best.isApplicationTry()) {
                 isolateEpisode();
             }
             endAtEvidence();

@@ -44,7 +44,7 @@ public record Measurements(
     public static Measurements of(Scenario plan, Outcome outcome) {
         History history = outcome.history();
         Services services = plan.spec().services();
-        boolean isApplication = plan.testsApplication() && outcome.cut() == null;
+        boolean isApplication = plan.isApplicationTry() && outcome.cut() == null;
         Map<Site, Long> sites =
                 isApplication
                         ? Site.allOf(
