@@ -16,8 +16,7 @@ final class Strictness {
                 "a power failure undid a change of the name or size of %s after more than 5 s (XFS, btrfs)"),
         RENAMED_WITHOUT_DATA(
                 "a power failure kept the rename over %s, but not its bytes, which had no fsync (XFS, btrfs)"),
-        ZEROS_APPENDED(
-                "a power failure left zeros for bytes appended to %s (XFS; ext4 with data=writeback)"),
+        ZEROS_APPENDED("a power failure left zeros for bytes appended to %s (XFS, ext4)"),
         PAGES_DROPPED(
                 "a failed fsync dropped the dirty pages of %s, so that the next one succeeds without them (ext4, XFS, btrfs)"),
         SHORT_WRITE("a full disk took only a part of a write to %s (ext4, XFS, btrfs)");
