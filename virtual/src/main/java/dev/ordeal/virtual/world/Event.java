@@ -4,7 +4,8 @@ package dev.ordeal.virtual.world;
 ///
 /// @param kind the same for all events of one sort, on every machine and in every run: `fsync wal`, `log leads in term`
 /// @param line the beginning of the line, if it is one of the log; otherwise empty
-/// @param decoded a second kind for a message of a known protocol: `call UPDATE box_event`, `reply POST /orders`; otherwise empty
+/// @param decoded a second kind for a message of a known protocol (`call UPDATE box_event`), or for a file with a random name
+///     (`write state.?`); otherwise empty. The first kind stays as it is, because stored plans name it
 /// @param peer the machine to which a message goes; otherwise empty
 /// @param isFromClient whether it is a message of the side that opened the connection
 public record Event(
@@ -31,6 +32,11 @@ public record Event(
 
     public Event(long nanos, String machine, String kind, String line) {
         this(nanos, machine, kind, line, "", "", false);
+    }
+
+    /// Its kind, without the random part of a file name.
+    public String recurringKind() {
+        return !decoded.isEmpty() && isOfDisk(kind) ? decoded : kind;
     }
 
     public static boolean isOfDisk(String kind) {

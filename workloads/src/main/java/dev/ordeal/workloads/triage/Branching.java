@@ -152,7 +152,8 @@ record Branching(Shrunk shrunk, Cancellation deadline) {
         Outcome run = shrunk.outcome();
         Map<String, Long> counts =
                 run.trace().events().stream()
-                        .collect(Collectors.groupingBy(Event::kind, Collectors.counting()));
+                        .collect(
+                                Collectors.groupingBy(Event::recurringKind, Collectors.counting()));
         Stream<Inevitability.Line> faults =
                 run.history()
                         .nemesis(NemesisEvent.FaultInjected.class)
@@ -165,7 +166,7 @@ record Branching(Shrunk shrunk, Cancellation deadline) {
                 run.trace().events().stream()
                         .sorted(
                                 Comparator.comparingLong(
-                                        event -> counts.getOrDefault(event.kind(), 0L)))
+                                        event -> counts.getOrDefault(event.recurringKind(), 0L)))
                         .map(event ->
                                 new Inevitability.Line(
                                         event.nanos(),

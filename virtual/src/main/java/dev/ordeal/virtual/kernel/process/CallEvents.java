@@ -127,7 +127,10 @@ final class CallEvents {
     }
 
     private static Event ofPath(LinuxThread thread, String verb, String path) {
-        return event(thread.process.program, verb + " " + Shapes.ofPath(path), "");
+        Program program = thread.process.program;
+        String kind = verb + " " + Shapes.ofPath(path);
+        String decoded = Shapes.ofTemporaryFile(path).map(shape -> verb + " " + shape).orElse("");
+        return new Event(program.nanos(), program.name, kind, "", decoded, "", false);
     }
 
     private static Event event(Program program, String kind, String line) {

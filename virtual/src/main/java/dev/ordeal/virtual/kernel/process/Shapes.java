@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Takes out of names, lines and messages what differs from time to time, so that events of one sort have one kind.
 final class Shapes {
@@ -21,7 +23,27 @@ final class Shapes {
     /// Letters from `a` to `f` alone are a number from this length on.
     private static final int SHORTEST_HEX = 4;
 
+    /// What may be the random part of a name from Python's `tempfile`, or from `mkstemp`.
+    private static final Pattern MAYBE_RANDOM =
+            Pattern.compile("\\btmp[a-z0-9_]{8}\\b|\\p{Alnum}{6,}");
+
+    /// A word in upper case, lower case or camel case, unless it has the form of a name from `tempfile`.
+    private static final Pattern ORDINARY_WORD =
+            Pattern.compile(
+                    "[A-Z0-9]+|(?!tmp.{8}$)[a-z0-9]+|[A-Z][a-z]+\\d*|[A-Za-z][a-z]{2,}([A-Z][a-z]{3,})+\\d*");
+
     private Shapes() {}
+
+    /// `state.?` for `/data/state.XpkdpH`; empty if no part of the name looks random.
+    static Optional<String> ofTemporaryFile(String path) {
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        String masked =
+                MAYBE_RANDOM
+                        .matcher(name)
+                        .replaceAll(
+                                word -> ORDINARY_WORD.matcher(word.group()).matches() ? "$0" : "?");
+        return masked.equals(name) ? Optional.empty() : Optional.of(ofPath(masked));
+    }
 
     /// `#-#.wal` for `/data/00a1-0007.wal`, and `seg#` for `seg12`.
     static String ofPath(String path) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ShapesTest {
     @Test
@@ -41,5 +43,22 @@ final class ShapesTest {
                         Shapes.ofMessage(
                                 "GET /keys/k17 HTTP/1.1\r\n".getBytes(StandardCharsets.UTF_8), 100))
                 .isEqualTo("GET keys HTTP <128");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/data/state.XpkdpH, state.?",
+        "/data/state.a3Bx9Z, state.?",
+        "/cache/0a1b.awgSHi, #.?",
+        "/data/tmpqwertzui.json, ?.json",
+        "/data/tmpk_3x_a0b, ?",
+        "/data/currentEpoch.tmp,",
+        "/data/MANIFEST-000012,",
+        "/data/Journal7,",
+        "/XpkdpH/pg_control,",
+        "/data/appendonly.aof.1.incr.aof,"
+    })
+    void onlyTheRandomPartOfAFileNameIsMasked(String path, String shape) {
+        assertThat(Shapes.ofTemporaryFile(path).orElse(null)).isEqualTo(shape);
     }
 }

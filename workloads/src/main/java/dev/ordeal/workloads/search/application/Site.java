@@ -40,7 +40,7 @@ public record Site(String service, String event) implements Serializable {
         Map<String, String> serviceOf = servicesByNode(services);
         Set<List<String>> decodedLinks =
                 events.stream()
-                        .filter(event -> !event.decoded().isEmpty())
+                        .filter(event -> Event.isMessage(event.decoded()))
                         .map(event -> List.of(event.machine(), event.peer()))
                         .collect(Collectors.toSet());
         Map<Site, Long> sites = new LinkedHashMap<>();

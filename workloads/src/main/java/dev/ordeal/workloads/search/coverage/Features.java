@@ -72,11 +72,11 @@ public final class Features {
         Set<String> inStart = new HashSet<>();
         Set<String> later = new HashSet<>();
         for (Event event : events) {
+            String kind = event.recurringKind();
             boolean isInStart = event.nanos() < loadNanos;
-            if ((isInStart ? inStart : later).add(event.kind())) {
+            if ((isInStart ? inStart : later).add(kind)) {
                 add(
-                        (isInStart ? Feature.Kind.START_EVENT : Feature.Kind.EVENT)
-                                .of(event.kind()),
+                        (isInStart ? Feature.Kind.START_EVENT : Feature.Kind.EVENT).of(kind),
                         event.nanos());
             }
         }
@@ -87,10 +87,10 @@ public final class Features {
         Map<String, String> lastByNode = new HashMap<>();
         Set<List<String>> pairs = new HashSet<>();
         for (Event event : events) {
-            String before =
-                    group.test(event.kind()) ? lastByNode.put(event.machine(), event.kind()) : null;
-            if (before != null && pairs.add(List.of(before, event.kind()))) {
-                add(new Feature(Feature.Kind.PAIR, event.kind(), before), event.nanos());
+            String kind = event.recurringKind();
+            String before = group.test(kind) ? lastByNode.put(event.machine(), kind) : null;
+            if (before != null && pairs.add(List.of(before, kind))) {
+                add(new Feature(Feature.Kind.PAIR, kind, before), event.nanos());
             }
         }
     }
