@@ -244,7 +244,7 @@ public final class Exploration {
                         discoveries);
         return rest.result() != ExitCode.VIOLATED
                         && SearchSummary.Doubt.mayHideViolation(rest.cause())
-                ? rest.doubted("a bug that is already known may hide another")
+                ? rest.behindKnownBug()
                 : seen;
     }
 

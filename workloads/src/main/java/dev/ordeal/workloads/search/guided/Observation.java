@@ -83,6 +83,18 @@ record Observation(
                 measurements);
     }
 
+    /// The same try, for a rerun that ignored the checks that a known bug violates.
+    Observation behindKnownBug() {
+        return new Observation(
+                result,
+                cause,
+                "a bug that is already known may hide another: " + sentence,
+                virtualNanos,
+                outageNanos,
+                behaviours,
+                measurements);
+    }
+
     Observation excused(String harmlessCause) {
         return new Observation(
                 ExitCode.UNDECIDED,
