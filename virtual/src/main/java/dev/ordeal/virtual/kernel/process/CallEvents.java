@@ -71,13 +71,14 @@ final class CallEvents {
         if (description == null) {
             return ofOpenFile("write", thread);
         }
+        Program program = thread.process.program;
         if (description instanceof Console) {
             String text = new String(head(thread, buffers.get(), LINE_BYTES), UTF_8);
             String line = text.lines().findFirst().orElse("");
             String words = Shapes.ofLine(line);
             return words.isEmpty()
                     ? null
-                    : event(thread.process.program, Event.LOG + " " + words, line);
+                    : new Event(program.nanos(), program.name, Event.LOG + " " + words, line);
         }
         Endpoint connection = description.endpoint();
         if (connection == null) {
@@ -85,7 +86,7 @@ final class CallEvents {
         }
         List<Iovec> sent = buffers.get();
         return ofMessage(
-                thread.process.program,
+                program,
                 connection,
                 head(thread, sent, Shapes.HEAD_BYTES),
                 Memory.size(sent),
@@ -131,9 +132,5 @@ final class CallEvents {
         String kind = verb + " " + Shapes.ofPath(path);
         String decoded = Shapes.ofTemporaryFile(path).map(shape -> verb + " " + shape).orElse("");
         return new Event(program.nanos(), program.name, kind, "", decoded, "", false);
-    }
-
-    private static Event event(Program program, String kind, String line) {
-        return new Event(program.nanos(), program.name, kind, line);
     }
 }
