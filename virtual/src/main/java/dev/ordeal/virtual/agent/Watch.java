@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Notices when the thread that runs does not come back: it waits where the simulation cannot see it, and all others with it.
 record Watch(Threads threads, Scheduler scheduler) {
@@ -31,22 +32,30 @@ record Watch(Threads threads, Scheduler scheduler) {
         }
         long steps = -1;
         int seconds = 0;
+        // Remembered, because a virtual thread has no carrier at the very end of its step.
+        Thread carrier = null;
         long worked = 0;
         while (!over.await(1, TimeUnit.SECONDS)) {
             JvmStrand strand = threads.current();
             long now = scheduler.steps();
             seconds = now == steps && strand != null && !threads.standsStill ? seconds + 1 : 0;
             steps = now;
-            if (strand != null && seconds == 1) {
-                worked = workedNanos(strand);
+            if (strand == null || seconds == 0) {
+                carrier = null;
+                continue;
             }
-            if (strand != null && seconds >= SECONDS) {
+            if (carrier == null) {
+                carrier = Jdk.carrier(strand.thread);
+                worked = workedNanos(carrier);
+            }
+            if (seconds >= SECONDS) {
                 StackTraceElement[] stack = strand.thread.getStackTrace();
-                long work = workedNanos(strand) - worked;
+                long work = workedNanos(carrier) - worked;
                 boolean waits =
                         work < LEAST_WORK_NANOS
                                 && (seconds >= SECONDS_IF_READY || !isReady(strand.thread, stack));
-                if (waits || work > MOST_WORK_NANOS) {
+                boolean isSameStep = scheduler.steps() == steps && strand.equals(threads.current());
+                if (isSameStep && (waits || work > MOST_WORK_NANOS)) {
                     throw new Uncontrolled(
                             strand
                                     + (waits
@@ -69,9 +78,7 @@ record Watch(Threads threads, Scheduler scheduler) {
                 && !stack[0].isNativeMethod();
     }
 
-    /// How long the processor has worked for the thread that carries this one.
-    private static long workedNanos(JvmStrand strand) {
-        Thread carrier = Jdk.carrier(strand.thread);
+    private static long workedNanos(@Nullable Thread carrier) {
         return carrier == null ? 0 : THREADS.getThreadCpuTime(carrier.threadId());
     }
 }
