@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.HistoryFormat;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.junit.OrdealTest;
@@ -45,12 +46,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// What other people's code may rely on: the public types of the packages with ports, and every type of ours that appears in their
 /// signatures. `public-api.txt` lists them with their members. What is listed stays, and a port gets no new abstract method, which
-/// existing implementations would lack. `-Drewrite` adds what is new.
+/// existing implementations would lack. A new type must be in the manual, or be marked [Internal]. `-Drewrite` adds what is new.
 final class PublicApiTest {
     /// A type of each package.
     private static final List<Class<?>> PACKAGES =
@@ -69,10 +71,9 @@ final class PublicApiTest {
 
     private static final Set<String> OF_EVERYTHING = Set.of("equals", "hashCode", "toString");
 
+    private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
     private static final Path LIST =
-            Path.of(
-                    System.getProperty("ordeal.home"),
-                    "lab/src/test/resources/dev/ordeal/public-api.txt");
+            HOME.resolve("lab/src/test/resources/dev/ordeal/public-api.txt");
 
     @Test
     void whatPeopleRelyOnStays() throws Exception {
@@ -82,6 +83,9 @@ final class PublicApiTest {
         assertThat(now).as("what other people's code relies on").containsAll(listed);
         assertThat(newDuties(listed, now))
                 .as("methods that other people's implementations lack: give them a default")
+                .isEmpty();
+        assertThat(undocumentedTypes(listed, manual()))
+                .as("new public types that no page of the manual names: mark them @Internal")
                 .isEmpty();
         if (System.getProperty("rewrite") != null) {
             Files.writeString(LIST, now.stream().collect(joining("\n", "", "\n")));
@@ -97,6 +101,72 @@ final class PublicApiTest {
         Set<String> before = new TreeSet<>(now);
         open.forEach(before::remove);
         assertThat(newDuties(before, now)).isEqualTo(open);
+    }
+
+    @Test
+    void aNewTypeNeedsAPage() throws Exception {
+        List<String> before =
+                now().stream().filter(line -> !line.contains(Judge.class.getName() + " ")).toList();
+        assertThat(undocumentedTypes(before, "the Judge decides")).containsExactly(Judge.class);
+        assertThat(undocumentedTypes(before, "call `new Judge()`")).isEmpty();
+    }
+
+    @Test
+    void whatIsInternalIsNotPromised() {
+        assertThat(isPromised(Hidden.Nested.class)).isFalse();
+        assertThat(Arrays.stream(Mixed.class.getDeclaredMethods()).filter(it -> isPromised(it)))
+                .extracting(Method::getName)
+                .containsExactlyInAnyOrder("plain", "duty");
+    }
+
+    @Internal
+    public interface Hidden {
+        interface Nested {}
+    }
+
+    public interface Mixed {
+        default void plain() {}
+
+        @Internal
+        default void marked() {}
+
+        default void takes(List<Hidden.Nested> hidden) {}
+
+        void duty(Hidden hidden);
+    }
+
+    /// The pages for users.
+    private static String manual() throws IOException {
+        StringBuilder text = new StringBuilder();
+        try (Stream<Path> files = Files.walk(HOME.resolve("docs"))) {
+            for (Path file : files.toList()) {
+                if (file.toString().endsWith(".md")
+                        && !file.startsWith(HOME.resolve("docs/inside"))) {
+                    text.append(Files.readString(file));
+                }
+            }
+        }
+        return text.toString();
+    }
+
+    /// The types that are neither listed nor named in code of the manual.
+    private static List<Class<?>> undocumentedTypes(List<String> listed, String manual)
+            throws Exception {
+        Set<String> documented =
+                Pattern.compile("(?s)```.*?```|`[^`\n]*`")
+                        .matcher(manual)
+                        .results()
+                        .flatMap(code -> Arrays.stream(code.group().split("\\W+")))
+                        .collect(toSet());
+        Set<String> listedTypes =
+                listed.stream()
+                        .filter(line -> line.contains(" : "))
+                        .map(line -> line.replaceFirst(".*?(dev\\.ordeal[\\w.$]+).*", "$1"))
+                        .collect(toSet());
+        return promisedTypes().stream()
+                .filter(type -> !listedTypes.contains(type.getName()))
+                .filter(type -> !documented.contains(type.getSimpleName()))
+                .toList();
     }
 
     /// The abstract methods that listed interfaces did not have.
@@ -116,21 +186,25 @@ final class PublicApiTest {
     }
 
     private static SortedSet<String> now() throws Exception {
+        SortedSet<String> lines = new TreeSet<>();
+        promisedTypes().forEach(type -> describe(type, lines));
+        return lines;
+    }
+
+    private static Set<Class<?>> promisedTypes() throws Exception {
         Deque<Class<?>> open = new ArrayDeque<>();
         for (Class<?> one : PACKAGES) {
             open.addAll(types(one));
         }
         Set<Class<?>> known = new HashSet<>();
-        SortedSet<String> lines = new TreeSet<>();
         open.add(CommandSource.class);
         while (!open.isEmpty()) {
             Class<?> type = open.pop();
-            if (known.add(type) && isPublic(type)) {
-                describe(type, lines);
+            if (isPublic(type) && isPromised(type) && known.add(type)) {
                 open.addAll(mentioned(type));
             }
         }
-        return lines;
+        return known;
     }
 
     /// The types of ours that users of a type also meet.
@@ -140,14 +214,29 @@ final class PublicApiTest {
         Stream<Executable> calls =
                 Stream.of(type.getDeclaredConstructors(), type.getDeclaredMethods())
                         .flatMap(Arrays::stream);
-        calls.filter(PublicApiTest::isPublic)
-                .flatMap(call ->
-                        Stream.concat(
-                                Stream.of(call.getAnnotatedReturnType().getType()),
-                                Arrays.stream(call.getGenericParameterTypes())))
-                .forEach(it -> add(it, all));
+        calls.filter(PublicApiTest::isPromised).forEach(call -> all.addAll(signature(call)));
         all.removeIf(it -> !it.getName().startsWith("dev.ordeal."));
         return all;
+    }
+
+    private static Set<Class<?>> signature(Executable call) {
+        Set<Class<?>> all = new LinkedHashSet<>();
+        add(call.getAnnotatedReturnType().getType(), all);
+        Arrays.stream(call.getGenericParameterTypes()).forEach(it -> add(it, all));
+        return all;
+    }
+
+    private static boolean isPromised(Class<?> type) {
+        Class<?> outer = type.getDeclaringClass();
+        return !type.isAnnotationPresent(Internal.class) && (outer == null || isPromised(outer));
+    }
+
+    /// An abstract method cannot be internal, because other people's implementations must have it.
+    private static boolean isPromised(Executable call) {
+        return isPublic(call)
+                && (Modifier.isAbstract(call.getModifiers())
+                        || (!call.isAnnotationPresent(Internal.class)
+                                && signature(call).stream().allMatch(PublicApiTest::isPromised)));
     }
 
     /// Adds the classes in a type, such as both in `Map<NodeId, List<Breach>>`.
@@ -220,24 +309,21 @@ final class PublicApiTest {
     }
 
     private static void describe(Class<?> type, SortedSet<String> lines) {
-        if (!isPublic(type)) {
-            return;
-        }
         lines.add(
                 type.toGenericString()
                         + interfaces(type)
-                                .filter(PublicApiTest::isPublic)
+                                .filter(it -> isPublic(it) && isPromised(it))
                                 .map(Class::getName)
                                 .distinct()
                                 .sorted()
                                 .collect(joining(", ", " : ", "")));
         for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-            if (isPublic(constructor)) {
+            if (isPromised(constructor)) {
                 lines.add(constructor.toGenericString());
             }
         }
         for (Method method : type.getDeclaredMethods()) {
-            if (isPublic(method) && !OF_EVERYTHING.contains(method.getName())) {
+            if (isPromised(method) && !OF_EVERYTHING.contains(method.getName())) {
                 lines.add(method.toGenericString());
             }
         }
@@ -245,7 +331,7 @@ final class PublicApiTest {
                 interfaces(type)
                         .filter(it -> !isPublic(it))
                         .flatMap(it -> Arrays.stream(it.getDeclaredMethods()))
-                        .filter(method -> isPublic(method) && method.isDefault())
+                        .filter(method -> isPromised(method) && method.isDefault())
                         .toList();
         for (Method method : inherited) {
             // Others call it as a method of the type itself.
@@ -255,7 +341,7 @@ final class PublicApiTest {
                             .replace(method.getDeclaringClass().getName(), type.getName()));
         }
         for (Field field : type.getDeclaredFields()) {
-            if (isPublic(field)) {
+            if (isPublic(field) && !field.isAnnotationPresent(Internal.class)) {
                 lines.add(field.toGenericString());
             }
         }
