@@ -17,18 +17,31 @@ import org.jspecify.annotations.Nullable;
 /// @param keys the results of single keys, if each key was judged by itself
 /// @param overlooked sentences about what a valid verdict does not cover
 /// @param figures counts and lists for readers, in the form of JSON; no code depends on their names
+/// @param reason why the check is undecided; null if it is decided, or gave no reason. Read it with [Finding#undecidedReason]
 public record Details(
         @Nullable String model,
         SortedMap<String, Integer> engines,
         @Nullable Duration time,
         List<KeyResult> keys,
         List<String> overlooked,
-        Map<String, Object> figures) {
+        Map<String, Object> figures,
+        @Nullable UndecidedReason reason) {
     public Details {
         engines = Collections.unmodifiableSortedMap(new TreeMap<>(engines));
         keys = List.copyOf(keys);
         overlooked = List.copyOf(overlooked);
         figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
+    }
+
+    /// Details without a reason for being undecided.
+    public Details(
+            @Nullable String model,
+            SortedMap<String, Integer> engines,
+            @Nullable Duration time,
+            List<KeyResult> keys,
+            List<String> overlooked,
+            Map<String, Object> figures) {
+        this(model, engines, time, keys, overlooked, figures, null);
     }
 
     /// Details without warnings about a valid verdict.
@@ -50,5 +63,9 @@ public record Details(
     static Details of(
             @Nullable String model, String engine, Duration time, Map<String, Object> figures) {
         return new Details(model, new TreeMap<>(Map.of(engine, 1)), time, List.of(), figures);
+    }
+
+    Details withReason(@Nullable UndecidedReason other) {
+        return new Details(model, engines, time, keys, overlooked, figures, other);
     }
 }

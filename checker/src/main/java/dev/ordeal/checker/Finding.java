@@ -3,6 +3,8 @@ package dev.ordeal.checker;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
 /// The result of one check.
 ///
@@ -49,6 +51,23 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
         return new Finding(check, new Verdict.Undecided(why), Map.of());
     }
 
+    /// An undecided finding with its reason.
+    public static Finding undecided(
+            String check, UndecidedReason reason, Verdict.Undecided verdict) {
+        return new Finding(check, verdict, List.of(), Details.of(Map.of()).withReason(reason));
+    }
+
+    /// Empty if the check is decided.
+    public Optional<UndecidedReason> undecidedReason() {
+        return verdict instanceof Verdict.Undecided
+                ? Optional.of(Objects.requireNonNullElse(details.reason(), UndecidedReason.OTHER))
+                : Optional.empty();
+    }
+
+    public boolean isUndecidedBecause(UndecidedReason reason) {
+        return undecidedReason().equals(Optional.of(reason));
+    }
+
     /// Whether it is about a promise of the system. The other finding is whether the run tested anything.
     public boolean isAboutAPromise() {
         return !check.equals(Assumptions.NAME);
@@ -60,7 +79,7 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
     }
 
     Finding with(Verdict other) {
-        return new Finding(check, other, rules, details);
+        return new Finding(check, other, rules, details.withReason(null));
     }
 
     boolean isViolated() {

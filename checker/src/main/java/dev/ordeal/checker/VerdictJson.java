@@ -57,9 +57,11 @@ public final class VerdictJson {
     /// The first name, which other people's programs read. The first releases have only this one.
     private static final String FATES = "fates";
 
+    private static final String REASON = "undecidedReason";
+
     /// The details that are no figures.
     private static final Set<String> OTHER_DETAILS =
-            Set.of("model", "engine", "engines", "millis", "overlooked", "keys");
+            Set.of("model", "engine", "engines", "millis", "overlooked", "keys", REASON);
 
     private VerdictJson() {}
 
@@ -106,6 +108,9 @@ public final class VerdictJson {
         }
         if (!details.overlooked().isEmpty()) {
             node.set("overlooked", MAPPER.valueToTree(details.overlooked()));
+        }
+        if (details.reason() != null) {
+            node.set(REASON, MAPPER.valueToTree(details.reason()));
         }
         if (details.keys().isEmpty()) {
             return;
@@ -233,7 +238,8 @@ public final class VerdictJson {
                 node.has("millis") ? Duration.ofMillis(node.path("millis").asLong()) : null,
                 keys,
                 list(node.path("overlooked"), String[].class),
-                figures);
+                figures,
+                MAPPER.convertValue(node.get(REASON), UndecidedReason.class));
     }
 
     private static KeyResult key(JsonNode node) {

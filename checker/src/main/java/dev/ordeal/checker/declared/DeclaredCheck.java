@@ -1,6 +1,7 @@
 package dev.ordeal.checker.declared;
 
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import java.time.Duration;
@@ -70,9 +71,7 @@ public record DeclaredCheck(
 
     /// Whether a check has read all it needs, and is undecided only because the load did too little. That hides no violation.
     public static boolean hadNothingToCheck(Finding finding) {
-        return finding.verdict()
-                .sentence()
-                .startsWith(finding.check() + Inspection.NOTHING_TO_CHECK);
+        return finding.isUndecidedBecause(UndecidedReason.NOTHING_TO_CHECK);
     }
 
     /// A single read, or one for each key.

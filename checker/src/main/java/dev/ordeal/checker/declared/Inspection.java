@@ -3,6 +3,7 @@ package dev.ordeal.checker.declared;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
@@ -22,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /// One check at work on one history: the answers to its reads, and what it has found so far.
 public final class Inspection {
-    static final String NOTHING_TO_CHECK = " had nothing to check: ";
-
     /// Of pieces of evidence of one kind, and of operations for one row.
     private static final int MAX_SHOWN = 3;
 
@@ -162,20 +161,25 @@ public final class Inspection {
         return RowOrigins.of(row, query, history).limit(MAX_SHOWN);
     }
 
-    private Verdict withoutEvidence(String valid) {
+    private Finding withoutEvidence(String valid) {
+        String name = check.name();
         if (!doubts.isEmpty()) {
-            return new Verdict.Undecided(check.name() + ": " + doubts.getFirst());
+            return new Finding(
+                    name, new Verdict.Undecided(name + ": " + doubts.getFirst()), Map.of());
         }
-        return whyEmpty == null
-                ? new Verdict.Valid(valid)
-                : new Verdict.Undecided(check.name() + NOTHING_TO_CHECK + whyEmpty);
+        if (whyEmpty != null) {
+            return Finding.undecided(
+                    name,
+                    UndecidedReason.NOTHING_TO_CHECK,
+                    new Verdict.Undecided(name + " had nothing to check: " + whyEmpty));
+        }
+        return new Finding(name, new Verdict.Valid(valid), Map.of());
     }
 
     Finding finding(String valid, Duration patience) {
-
         List<Evidence> evidence = Stream.concat(wrong.stream(), missing.stream()).toList();
         if (evidence.isEmpty()) {
-            return new Finding(check.name(), withoutEvidence(valid), Map.of());
+            return withoutEvidence(valid);
         }
         return new LateWork(history, firstReadNanos, patience)
                 .finding(check.name(), evidence, missing::contains);

@@ -4,6 +4,7 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Rule;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -34,10 +35,10 @@ public record LateWork(History history, long readNanos, Duration patience) {
         List<Evidence> proven =
                 isOverdue ? evidence : evidence.stream().filter(isMissingWork.negate()).toList();
         if (proven.isEmpty()) {
-            return new Finding(
+            return Finding.undecided(
                     check,
-                    new Verdict.Undecided(PENDING + evidence.getFirst().sentence()),
-                    Map.of());
+                    UndecidedReason.WORK_PENDING,
+                    new Verdict.Undecided(PENDING + evidence.getFirst().sentence(), evidence));
         }
         String sentence = proven.getFirst().sentence();
         if (!patience.isZero() && isMissingWork.test(proven.getFirst())) {
@@ -66,9 +67,9 @@ public record LateWork(History history, long readNanos, Duration patience) {
             return Optional.empty();
         }
         return findings.stream()
-                .map(finding -> finding.verdict().sentence())
-                .filter(sentence -> sentence.startsWith(PENDING))
-                .map(sentence -> sentence.substring(PENDING.length()))
+                .filter(finding -> finding.isUndecidedBecause(UndecidedReason.WORK_PENDING))
+                .map(finding -> ((Verdict.Undecided) finding.verdict()).progress())
+                .map(missing -> missing.getFirst().sentence())
                 .findFirst();
     }
 

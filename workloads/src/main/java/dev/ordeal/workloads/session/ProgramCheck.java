@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
-import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
@@ -45,26 +44,16 @@ record ProgramCheck(CheckProgram program, Path history, Duration patience) imple
 
     @Override
     public Finding check(RunRecord record, Bounds bounds) {
-        Verdict verdict = verdict(record.history(), bounds.time());
-        List<Evidence> evidence =
-                verdict instanceof Verdict.Violated violated ? violated.evidence() : List.of();
-        List<Rule> rules =
-                evidence.stream()
-                        .map(piece -> new Rule(Rule.Kind.DATA, piece.kind()))
-                        .distinct()
-                        .toList();
-        return new Finding(name(), verdict, rules, Map.of());
-    }
-
-    private Verdict verdict(History operations, Duration limit) {
+        Duration limit = bounds.time();
         try {
             Shell.Exit exit = run(history, limit);
             String log = log(exit, "");
-            Optional<Verdict> verdict = answer(exit, operations);
-            if (verdict.isPresent()) {
-                return verdict.get();
+            Optional<Finding> finding = answer(exit, record.history());
+            if (finding.isPresent()) {
+                return finding.get();
             }
-            return onOldForm(exit, operations, limit).orElseGet(() -> undecided(crash(exit) + log));
+            return onOldForm(exit, record.history(), limit)
+                    .orElseGet(() -> undecided(crash(exit) + log));
         } catch (TimeoutException e) {
             return undecided("took longer than " + limit.toSeconds() + " s");
         } catch (IOException e) {
@@ -92,8 +81,8 @@ record ProgramCheck(CheckProgram program, Path history, Duration patience) imple
         }
     }
 
-    /// The program's verdict; empty if it crashed.
-    private Optional<Verdict> answer(Shell.Exit exit, History operations) throws IOException {
+    /// The program's finding; empty if it crashed.
+    private Optional<Finding> answer(Shell.Exit exit, History operations) throws IOException {
         CheckOutput output = new CheckOutput(name(), exit.output());
         Optional<String> sentence = output.sentence();
         if (exit.code() == 0) {
@@ -101,7 +90,7 @@ record ProgramCheck(CheckProgram program, Path history, Duration patience) imple
                     output.namesOperations()
                             ? undecided(
                                     "named the operations of a violation, but ended with exit code 0 and not 1")
-                            : new Verdict.Valid(sentence.orElse(name() + " holds")));
+                            : finding(new Verdict.Valid(sentence.orElse(name() + " holds"))));
         }
         if (exit.code() == 1
                 && sentence.isPresent()
@@ -111,16 +100,17 @@ record ProgramCheck(CheckProgram program, Path history, Duration patience) imple
                     new LateWork(operations, operations.enteredNanos(RunPhase.FINAL), patience);
             return Optional.of(
                     late.finding(
-                                    name(),
-                                    List.copyOf(isMissingWork.keySet()),
-                                    piece -> isMissingWork.getOrDefault(piece, false))
-                            .verdict());
+                            name(),
+                            List.copyOf(isMissingWork.keySet()),
+                            piece -> isMissingWork.getOrDefault(piece, false)));
         }
-        return exit.code() == 2 ? sentence.map(Verdict.Undecided::new) : Optional.empty();
+        return exit.code() == 2
+                ? sentence.map(Verdict.Undecided::new).map(this::finding)
+                : Optional.empty();
     }
 
     /// Runs a program that has crashed once more, on the old form of the history. Empty if there is no such form, or it crashes again.
-    private Optional<Verdict> onOldForm(Shell.Exit crashed, History operations, Duration limit)
+    private Optional<Finding> onOldForm(Shell.Exit crashed, History operations, Duration limit)
             throws IOException, InterruptedException, TimeoutException {
         CheckProgram.OldForm form = program.oldForm();
         if (form == null) {
@@ -132,26 +122,35 @@ record ProgramCheck(CheckProgram program, Path history, Duration patience) imple
             }
             Shell.Exit exit = run(old.path(), limit);
             String unused = log(exit, ".old-form");
-            return answer(exit, operations).map(verdict -> withNote(verdict, crashed, form));
+            return answer(exit, operations).map(finding -> withNote(finding, crashed, form));
         }
     }
 
     /// A check that expects objects may find nothing to complain about in texts, so it passes only if nothing suggests that it is one.
-    private Verdict withNote(Verdict verdict, Shell.Exit crashed, CheckProgram.OldForm form) {
+    private Finding withNote(Finding finding, Shell.Exit crashed, CheckProgram.OldForm form) {
+        Verdict verdict = finding.verdict();
         String sentence =
                 "%s (note: the check was run again with the client's objects as JSON texts, as releases up to e6e91d45 wrote them, because it %s)"
                         .formatted(verdict.sentence(), crash(crashed));
         if (verdict instanceof Verdict.Violated violated) {
-            return new Verdict.Violated(sentence, violated.evidence());
+            return new Finding(
+                    name(),
+                    new Verdict.Violated(sentence, violated.evidence()),
+                    finding.rules(),
+                    finding.details());
         }
-        if (verdict instanceof Verdict.Undecided) {
-            return new Verdict.Undecided(sentence);
+        if (verdict instanceof Verdict.Undecided undecided) {
+            return new Finding(
+                    name(),
+                    new Verdict.Undecided(sentence, undecided.progress()),
+                    finding.rules(),
+                    finding.details());
         }
         if (mayBeViolation(crashed)) {
             return undecided(crash(crashed));
         }
         return form.newerKeys().isEmpty()
-                ? new Verdict.Valid(sentence)
+                ? finding(new Verdict.Valid(sentence))
                 : undecided(
                         "%s; it passes with the client's objects as JSON texts, as releases up to e6e91d45 wrote them, but the description is newer (it has %s): make the check read objects"
                                 .formatted(crash(crashed), String.join(", ", form.newerKeys())));
@@ -194,10 +193,15 @@ record ProgramCheck(CheckProgram program, Path history, Duration patience) imple
         }
     }
 
-    private Verdict undecided(String what) {
-        return new Verdict.Undecided(
-                "the check %s (%s) %s"
-                        .formatted(name(), String.join(" ", program.command()), what));
+    private Finding finding(Verdict verdict) {
+        return new Finding(name(), verdict, Map.of());
+    }
+
+    private Finding undecided(String what) {
+        return finding(
+                new Verdict.Undecided(
+                        "the check %s (%s) %s"
+                                .formatted(name(), String.join(" ", program.command()), what)));
     }
 
     /// Reads a stream to its end, so that the program never waits.

@@ -6,8 +6,11 @@ import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.Histories;
@@ -22,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -222,6 +226,19 @@ final class ProgramCheckTest {
         assertThat(finding.verdict().label()).isEqualTo(label);
         assertThat(LateWork.pending(List.of(finding)).isPresent())
                 .isEqualTo(label.equals("undecided"));
+
+        VerdictJson.write(run.verdict(), new Judgement(List.of(finding)));
+        assertThat(VerdictJson.read(run.verdict()).findings()).containsExactly(finding);
+    }
+
+    @Test
+    void theWordsOfAProgramGiveNoReasonForBeingUndecided() {
+        Finding finding =
+                new Finding(
+                        "stock",
+                        new Verdict.Undecided("stock had nothing to check: it was not asked"),
+                        Map.of());
+        assertThat(finding.undecidedReason()).contains(UndecidedReason.OTHER);
     }
 
     @Test

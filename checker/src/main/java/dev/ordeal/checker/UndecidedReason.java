@@ -1,0 +1,18 @@
+package dev.ordeal.checker;
+
+/// Why a check is undecided. Code decides by this; the verdict's sentence is only for people.
+public enum UndecidedReason {
+    /// The check read all that it needs, but the load left it nothing to compare.
+    NOTHING_TO_CHECK,
+
+    /// Work was missing when the check read, and the run ended before the time for that work was over.
+    WORK_PENDING,
+
+    /// Any other reason, such as a read without an answer, a time limit, or a check that is described wrongly.
+    OTHER;
+
+    /// Whether a run with such a check may have had a violation that nobody saw.
+    public boolean mayHideViolation() {
+        return this != NOTHING_TO_CHECK;
+    }
+}
