@@ -179,6 +179,34 @@ def status():
     check("fstatfs", file, out, show=longest_name)
 
 
+def status_times():
+    file = new("stamped")
+    stamps = lambda: [getattr(os.fstat(file), name) for name in ("st_atime_ns", "st_mtime_ns", "st_ctime_ns")]
+
+    def moves(name, *arguments):
+        before = stamps()
+        time.sleep(0.02)
+        check(name, *arguments, show=lambda _: [old != now for old, now in zip(before, stamps())])
+
+    for name, *target in ("chmod", b"stamped"), ("fchmod", file), ("fchmodat", AT_FDCWD, b"stamped"), ("chmod", b"missing"):
+        moves(name, *target, 0o600)
+    for name, *target in ("chown", b"stamped"), ("lchown", b"stamped"), ("fchown", file), ("fchownat", AT_FDCWD, b"stamped"):
+        moves(name, *target, os.getuid(), -1)
+    for prefix, target in ("", b"stamped"), ("l", b"stamped"), ("f", file):
+        moves(prefix + "setxattr", target, b"user.a", b"1", 1)
+        moves(prefix + "removexattr", target, b"user.a")
+    omitted = (0, (1 << 30) - 2)
+    for times in omitted + omitted, (5, 0) + omitted, omitted + (-6, 7):
+        moves("utimensat", file, 0, longs(*times))
+    say("utimensat", stamps()[:2])
+    moves("pwrite64", file, b"x", 1)
+    moves("linkat", AT_FDCWD, b"stamped", AT_FDCWD, b"second")
+    moves("renameat", AT_FDCWD, b"second", AT_FDCWD, b"third")
+    moves("unlinkat", AT_FDCWD, b"third")
+    moves("unlinkat", AT_FDCWD, b"stamped")
+    moves("fchmod", file, 0o601)
+
+
 def memory():
     file = new("mapped", b"m" * 4096 + b"n" * 4096)
     address = check("mmap", 0, 4096, mmap.PROT_READ, mmap.MAP_SHARED, file, show=lambda at: ctypes.string_at(at, 2))
@@ -336,5 +364,5 @@ def machine():
 
 
 os.umask(0o022)
-for part in reading_and_writing, aio, descriptors, names, status, memory, polling, sockets, clocks, timers, signals, processes, machine:
+for part in reading_and_writing, aio, descriptors, names, status, status_times, memory, polling, sockets, clocks, timers, signals, processes, machine:
     part()

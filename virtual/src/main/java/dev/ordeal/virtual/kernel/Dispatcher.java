@@ -18,6 +18,7 @@ import dev.ordeal.virtual.kernel.files.OwnerCalls;
 import dev.ordeal.virtual.kernel.files.PollCalls;
 import dev.ordeal.virtual.kernel.files.SizeCalls;
 import dev.ordeal.virtual.kernel.files.StatCalls;
+import dev.ordeal.virtual.kernel.files.StatusCalls;
 import dev.ordeal.virtual.kernel.files.SyncCalls;
 import dev.ordeal.virtual.kernel.files.UtimeCalls;
 import dev.ordeal.virtual.kernel.process.CredentialCalls;
@@ -67,6 +68,7 @@ final class Dispatcher {
                     new SyncCalls(program, disk),
                     new SizeCalls(program, disk),
                     new UtimeCalls(program),
+                    new StatusCalls(program),
                     new MemoryCalls(program, disk),
                     new CopyCalls(disk),
                     new AioCalls(program, disk),

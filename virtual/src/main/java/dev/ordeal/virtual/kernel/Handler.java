@@ -9,6 +9,7 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -27,7 +28,8 @@ final class Handler {
                     long.class,
                     long.class);
 
-    private static final Map<SystemCall, Handler> FOUND = new EnumMap<>(SystemCall.class);
+    /// A call may have another class in an image.
+    private static final Map<Class<?>, Map<SystemCall, Handler>> FOUND = new HashMap<>();
 
     private final MethodHandle method;
 
@@ -45,7 +47,8 @@ final class Handler {
     }
 
     static Handler of(SystemCall call, Class<?> handlers) {
-        return FOUND.computeIfAbsent(call, each -> new Handler(find(call, handlers)));
+        return FOUND.computeIfAbsent(handlers, each -> new EnumMap<>(SystemCall.class))
+                .computeIfAbsent(call, each -> new Handler(find(call, handlers)));
     }
 
     private static Method find(SystemCall call, Class<?> handlers) {

@@ -18,6 +18,7 @@ import dev.ordeal.virtual.kernel.files.OwnerCalls;
 import dev.ordeal.virtual.kernel.files.PollCalls;
 import dev.ordeal.virtual.kernel.files.SizeCalls;
 import dev.ordeal.virtual.kernel.files.StatCalls;
+import dev.ordeal.virtual.kernel.files.StatusCalls;
 import dev.ordeal.virtual.kernel.files.SyncCalls;
 import dev.ordeal.virtual.kernel.files.UtimeCalls;
 import dev.ordeal.virtual.kernel.process.CredentialCalls;
@@ -53,8 +54,8 @@ final class SystemCallTable {
             case CAPGET -> notIntercepted();
             case CAPSET -> passed();
             case CHDIR -> notIntercepted();
-            case CHMOD -> passed();
-            case CHOWN -> passed().pretendedBy(OwnerCalls.class);
+            case CHMOD -> simulated(StatusCalls.class);
+            case CHOWN -> simulated(StatusCalls.class).pretendedBy(OwnerCalls.class);
             case CHROOT -> passed();
             case CLOCK_ADJTIME -> simulated(ClockCalls.class).note("only reads");
             case CLOCK_GETRES -> simulated(ClockCalls.class);
@@ -95,12 +96,12 @@ final class SystemCallTable {
             case FANOTIFY_INIT -> refused(ENOSYS);
             case FANOTIFY_MARK -> refused(ENOSYS);
             case FCHDIR -> notIntercepted();
-            case FCHMOD -> passed();
-            case FCHMODAT -> passed();
+            case FCHMOD -> simulated(StatusCalls.class);
+            case FCHMODAT -> simulated(StatusCalls.class);
             case FCHMODAT2 ->
                     refusedQuietly(ENOSYS).note("Linux 5.19 lacks it; C libraries fall back");
-            case FCHOWN -> passed().pretendedBy(OwnerCalls.class);
-            case FCHOWNAT -> passed().pretendedBy(OwnerCalls.class);
+            case FCHOWN -> simulated(StatusCalls.class).pretendedBy(OwnerCalls.class);
+            case FCHOWNAT -> simulated(StatusCalls.class).pretendedBy(OwnerCalls.class);
             case FCNTL -> simulated(FdCalls.class);
             case FDATASYNC -> simulated(SyncCalls.class, Cost.DISK);
             case FGETXATTR -> notIntercepted();
@@ -108,9 +109,9 @@ final class SystemCallTable {
             case FLISTXATTR -> notIntercepted();
             case FLOCK -> simulated(FdCalls.class);
             case FORK -> simulated(ProcessCalls.class);
-            case FREMOVEXATTR -> passed();
+            case FREMOVEXATTR -> simulated(StatusCalls.class);
             case FSCONFIG -> refused(ENOSYS);
-            case FSETXATTR -> passed();
+            case FSETXATTR -> simulated(StatusCalls.class);
             case FSMOUNT -> refused(ENOSYS);
             case FSOPEN -> refused(ENOSYS);
             case FSPICK -> refused(ENOSYS);
@@ -189,7 +190,7 @@ final class SystemCallTable {
             case LANDLOCK_ADD_RULE -> refused(ENOSYS);
             case LANDLOCK_CREATE_RULESET -> refused(ENOSYS);
             case LANDLOCK_RESTRICT_SELF -> refused(ENOSYS);
-            case LCHOWN -> passed().pretendedBy(OwnerCalls.class);
+            case LCHOWN -> simulated(StatusCalls.class).pretendedBy(OwnerCalls.class);
             case LGETXATTR -> notIntercepted();
             case LINK -> simulated(NameCalls.class, Cost.DISK);
             case LINKAT -> simulated(NameCalls.class, Cost.DISK);
@@ -197,9 +198,9 @@ final class SystemCallTable {
             case LISTMOUNT -> refused(ENOSYS);
             case LISTXATTR -> notIntercepted();
             case LLISTXATTR -> notIntercepted();
-            case LREMOVEXATTR -> passed();
+            case LREMOVEXATTR -> simulated(StatusCalls.class);
             case LSEEK -> notIntercepted();
-            case LSETXATTR -> passed();
+            case LSETXATTR -> simulated(StatusCalls.class);
             case LSM_GET_SELF_ATTR -> refused(ENOSYS);
             case LSM_LIST_MODULES -> refused(ENOSYS);
             case LSM_SET_SELF_ATTR -> refused(ENOSYS);
@@ -305,7 +306,7 @@ final class SystemCallTable {
             case RECVMMSG -> simulated(MessageCalls.class).note("waits only for the first message");
             case RECVMSG -> simulated(MessageCalls.class);
             case REMAP_FILE_PAGES -> refused(ENOSYS);
-            case REMOVEXATTR -> passed();
+            case REMOVEXATTR -> simulated(StatusCalls.class);
             case RENAME -> simulated(NameCalls.class, Cost.DISK);
             case RENAMEAT -> simulated(NameCalls.class, Cost.DISK);
             case RENAMEAT2 -> simulated(NameCalls.class, Cost.DISK).note("no `RENAME_WHITEOUT`");
@@ -372,7 +373,7 @@ final class SystemCallTable {
             case SETTIMEOFDAY ->
                     refusedQuietly(EPERM).note("only the fault `clock` sets the clock");
             case SETUID -> passed().pretendedBy(CredentialCalls.class);
-            case SETXATTR -> passed();
+            case SETXATTR -> simulated(StatusCalls.class);
             case SHMAT -> passed();
             case SHMCTL -> passed();
             case SHMDT -> passed();

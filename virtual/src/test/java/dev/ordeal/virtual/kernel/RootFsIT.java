@@ -167,6 +167,24 @@ final class RootFsIT {
         assertThat(lines).containsExactly(inode + " 7 1", inode + " 7 2");
     }
 
+    /// The heartbeat of gunicorn's workers.
+    @ParameterizedTest
+    @ValueSource(strings = {"fchmod(fd, 1)", "fchown(fd, 7, 7)"})
+    void aChangeOfStatusMovesOnlyTheCtimeOfAnUnlinkedFile(String call) throws Exception {
+        String python =
+                """
+                python3 -Bc 'import os, time
+                fd = os.open("/tmp/beat", os.O_CREAT)
+                os.unlink("/tmp/beat")
+                time.sleep(5)
+                os.%s
+                print(round(time.time() - os.fstat(fd).st_ctime), round(time.time() - os.fstat(fd).st_mtime))'
+                """
+                        .formatted(call);
+
+        assertThat(run(python)).containsExactly("0 5");
+    }
+
     @Test
     void aPowerFailureHitsOnlyThePartsOfTheImageThatAreOnTheDisk() throws Exception {
         Files.writeString(root.resolve("app/old"), "old\n");

@@ -116,7 +116,7 @@ public final class DiskAccess {
         boolean syncs = syncs(file, flags);
         if (!syncs && !file.isDirect() && !file.disk().isWatched() && !program.disk.isSick()) {
             program.disk.log.add("write", file.disk());
-            view.touch(file.inode(), program.time(CLOCK_REALTIME));
+            view.times.modified(file.inode(), program.time(CLOCK_REALTIME));
             return BY_KERNEL;
         }
         if (mustWait(thread, program.disk.extraNanos() + (syncs ? program.syncNanos() : 0))) {
@@ -156,7 +156,7 @@ public final class DiskAccess {
         } else {
             program.disk.beforeWrite(file.disk(), from, from + size);
         }
-        view.touch(file.inode(), program.time(CLOCK_REALTIME));
+        view.times.modified(file.inode(), program.time(CLOCK_REALTIME));
     }
 
     /// Carries out a part of a write that [#beforeWrite] has refused with `ENOSPC`. The kernel could only carry out all of it.

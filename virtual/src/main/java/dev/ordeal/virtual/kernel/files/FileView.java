@@ -2,6 +2,8 @@ package dev.ordeal.virtual.kernel.files;
 
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_EMPTY_PATH;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
+import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_SYMLINK_NOFOLLOW;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_CUR;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.SEEK_SET;
 import static dev.ordeal.virtual.kernel.abi.FileType.S_IFDIR;
@@ -15,12 +17,14 @@ import dev.ordeal.virtual.kernel.abi.Structs.Stat;
 import dev.ordeal.virtual.kernel.abi.Structs.Statx;
 import dev.ordeal.virtual.kernel.abi.Structs.Timespec;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
+import dev.ordeal.virtual.kernel.files.FileTimes.Times;
 import dev.ordeal.virtual.kernel.host.HostFiles;
 import dev.ordeal.virtual.kernel.host.Inode;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Scratch;
 import dev.ordeal.virtual.kernel.process.Inodes;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
+import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.RootFs;
 import java.nio.ByteBuffer;
@@ -46,8 +50,6 @@ final class FileView {
     /// @param inode 0 unless it has one of its own, as sockets do
     record Origin(String path, boolean isSimulated, long usual, int inode) {}
 
-    private record Times(long changedNanos, long statusNanos) {}
-
     /// A name in a directory, as `getdents64` has it.
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares or changes it.
     private record Entry(String name, byte type, Inode inode, byte[] bytes) {}
@@ -61,7 +63,7 @@ final class FileView {
 
     final Owners owners = new Owners();
     final Inodes inodes;
-    private final Map<Inode, Times> times = new HashMap<>();
+    final FileTimes times = new FileTimes();
     private final Map<Inode, Integer> numbers = new HashMap<>();
     private final Map<Long, List<Entry>> listings = new HashMap<>();
     private final Map<Inode, Path> laterNames = new HashMap<>();
@@ -93,9 +95,9 @@ final class FileView {
             status.putInt(Stat.ST_BLKSIZE, BLOCK_BYTES);
             putSize(status, mode, Stat.ST_SIZE, Stat.ST_BLOCKS);
         }
-        put(status, Stat.ST_ATIM, at.changedNanos);
-        put(status, Stat.ST_MTIM, at.changedNanos);
-        put(status, Stat.ST_CTIM, at.statusNanos);
+        put(status, Stat.ST_ATIM, at.atime());
+        put(status, Stat.ST_MTIM, at.mtime());
+        put(status, Stat.ST_CTIM, at.ctime());
         putUsers(process, origin, status, Stat.ST_UID);
         process.memory.put(to, bytes);
         return OK;
@@ -128,10 +130,10 @@ final class FileView {
             status.putInt(Statx.STX_BLKSIZE, BLOCK_BYTES);
             putSize(status, mode, Statx.STX_SIZE, Statx.STX_BLOCKS);
         }
-        for (int place : new int[] {Statx.STX_ATIME, Statx.STX_BTIME, Statx.STX_MTIME}) {
-            put(status, place, at.changedNanos);
-        }
-        put(status, Statx.STX_CTIME, at.statusNanos);
+        put(status, Statx.STX_ATIME, at.atime());
+        put(status, Statx.STX_BTIME, at.btime());
+        put(status, Statx.STX_MTIME, at.mtime());
+        put(status, Statx.STX_CTIME, at.ctime());
         putUsers(process, origin, status, Statx.STX_UID);
         process.memory.put(to, bytes);
         return OK;
@@ -174,15 +176,14 @@ final class FileView {
     }
 
     private static void put(ByteBuffer to, int at, long nanos) {
-        to.putLong(at, nanos / 1_000_000_000L)
-                .putInt(at + Timespec.TV_NSEC, (int) (nanos % 1_000_000_000L));
+        to.putLong(at, Math.floorDiv(nanos, 1_000_000_000))
+                .putInt(at + Timespec.TV_NSEC, Math.floorMod(nanos, 1_000_000_000));
     }
 
     /// A file from outside of the simulation keeps its real time, even if that is ahead of the virtual clock: caches such as Python's
     /// bytecode are valid only with the exact time of their source.
     private Times times(Inode inode, Origin origin, long real) {
-        long unchanged = origin.isSimulated ? origin.usual : real;
-        return times.getOrDefault(inode, new Times(unchanged, unchanged));
+        return times.of(inode, origin.isSimulated ? origin.usual : real);
     }
 
     private int number(Inode inode, Origin origin) {
@@ -200,8 +201,37 @@ final class FileView {
 
     // What a program changes
 
-    void touch(Inode inode, long now) {
-        times.put(inode, new Times(now, now));
+    /// The file that a call such as `fchownat` is about; null if it is missing or read-only.
+    @Nullable Inode changeable(LinuxThread thread, int dirfd, long pathname, int flags) {
+        LinuxProcess process = thread.process;
+        String name = thread.memory().text(pathname);
+        if (name.isEmpty() && (flags & AT_EMPTY_PATH) == 0) {
+            return null;
+        }
+        if (name.isEmpty() && dirfd != AT_FDCWD) {
+            return changeable(process, dirfd);
+        }
+        boolean follows = (flags & AT_SYMLINK_NOFOLLOW) == 0;
+        return inspectAndClose(
+                process, Paths.find(process, Paths.absolute(process, dirfd, name), follows));
+    }
+
+    /// The same for a descriptor of the process.
+    @Nullable Inode changeable(LinuxProcess process, int fd) {
+        return inspectAndClose(process, Linux.pidfdGetfd(process.pidfd, fd));
+    }
+
+    private @Nullable Inode inspectAndClose(LinuxProcess process, int file) {
+        if (file < 0) {
+            return null;
+        }
+        Paths paths = process.program.paths;
+        String path = Linux.readlink("/proc/self/fd/" + file);
+        Inode real = HostFiles.inode(file);
+        Linux.close(file);
+        return paths.mount(path) != null || path.startsWith("/memfd:")
+                ? inodes.of(paths, path, real)
+                : null;
     }
 
     /// A file has got another name.
@@ -219,14 +249,9 @@ final class FileView {
                 : null;
     }
 
-    /// A program has set the time of a file.
-    void setMtime(Inode inode, long time, long now) {
-        times.put(inode, new Times(time, now));
-    }
-
     /// A file is new. Whether it has the inode of a deleted one is up to the real machine, and must not show.
-    void forget(Inode inode) {
-        times.remove(inode);
+    void created(Inode inode, long now) {
+        times.created(inode, now);
         numbers.remove(inode);
     }
 

@@ -208,19 +208,25 @@ public final class NameCalls {
 
     private void touch(@Nullable Path path) {
         if (path != null && HostFiles.kind(path) != HostFiles.Kind.MISSING) {
-            view.touch(view.inodes.of(path), program.time(CLOCK_REALTIME));
+            view.times.modified(view.inodes.of(path), program.time(CLOCK_REALTIME));
+        }
+    }
+
+    /// A file gains or loses a name.
+    private void touchStatus(Path path) {
+        if (HostFiles.kind(path) != HostFiles.Kind.MISSING) {
+            view.times.statusChanged(view.inodes.of(path), program.time(CLOCK_REALTIME));
         }
     }
 
     private void created(Path path) {
         HostFiles.Kind kind = HostFiles.kind(path);
         if (kind != HostFiles.Kind.MISSING) {
-            view.forget(view.inodes.of(path));
+            view.created(view.inodes.of(path), program.time(CLOCK_REALTIME));
         }
         if (kind == HostFiles.Kind.FIFO) {
             pipes.add(view.inodes.of(path));
         }
-        touch(path);
         touch(path.getParent());
     }
 
@@ -264,6 +270,7 @@ public final class NameCalls {
                 view.inodes.link(from, to);
             }
             view.addName(to);
+            touchStatus(to);
             touch(to.getParent());
         });
         return BY_KERNEL;
@@ -273,6 +280,7 @@ public final class NameCalls {
         Path path = paths.onDisk(name);
         if (path != null && !paths.hasMountPoint(name) && canGo(path, isDirectory)) {
             disk.beforeUnlink(path);
+            touchStatus(path);
             view.inodes.unlink(path);
             thread.afterwards(() -> touch(path.getParent()));
         }
@@ -309,6 +317,8 @@ public final class NameCalls {
                 return EXDEV;
             }
             disk.beforeRename(from, to);
+            touchStatus(from);
+            touchStatus(to);
             if (HostFiles.kind(from) != HostFiles.Kind.MISSING) {
                 view.inodes.rename(from, to);
             }
@@ -342,6 +352,8 @@ public final class NameCalls {
                 if (!HostFiles.inode(one).equals(before)) {
                     disk.afterExchange(one, other);
                     view.inodes.exchange(one, other);
+                    touchStatus(one);
+                    touchStatus(other);
                     touch(one.getParent());
                     touch(other.getParent());
                 }

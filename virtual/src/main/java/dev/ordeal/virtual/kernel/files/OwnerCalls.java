@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel.files;
 
+import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
 import static dev.ordeal.virtual.kernel.abi.Errno.EBADF;
 import static dev.ordeal.virtual.kernel.abi.Errno.ENOENT;
 import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
@@ -10,6 +11,7 @@ import static dev.ordeal.virtual.kernel.abi.Result.OK;
 import static dev.ordeal.virtual.kernel.process.Credentials.UNCHANGED;
 
 import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.host.Inode;
 import dev.ordeal.virtual.kernel.process.Credentials;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
@@ -17,13 +19,14 @@ import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.Program;
 import dev.ordeal.virtual.kernel.process.RootFs.Owner;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// `chown` and its relatives in an image. They change only the pretended [Owners], so they work on read-only files, too.
 public final class OwnerCalls {
-    private final Owners owners;
+    private final FileView view;
 
     public OwnerCalls(Program program) {
-        owners = MachineFiles.of(program).view.owners;
+        view = MachineFiles.of(program).view;
     }
 
     public Result chown(LinuxThread thread, long pathname, int owner, int group) {
@@ -36,7 +39,9 @@ public final class OwnerCalls {
 
     public Result fchown(LinuxThread thread, int fd, int owner, int group) {
         String path = Paths.absolute(thread.process, fd, "");
-        return path.isEmpty() ? EBADF : change(thread.process, path, owner, group);
+        return path.isEmpty()
+                ? EBADF
+                : change(thread.process, path, view.changeable(thread.process, fd), owner, group);
     }
 
     public Result fchownat(
@@ -46,12 +51,14 @@ public final class OwnerCalls {
         }
         String name = Paths.argument(thread, dirfd, pathname);
         String path = Paths.found(thread.process, name, (flags & AT_SYMLINK_NOFOLLOW) == 0);
-        return path.isEmpty() ? ENOENT : change(thread.process, path, owner, group);
+        Inode file = view.changeable(thread, dirfd, pathname, flags);
+        return path.isEmpty() ? ENOENT : change(thread.process, path, file, owner, group);
     }
 
-    private Result change(LinuxProcess process, String path, int uid, int gid) {
+    private Result change(
+            LinuxProcess process, String path, @Nullable Inode file, int uid, int gid) {
         Credentials caller = Objects.requireNonNull(process.credentials);
-        Owner before = Objects.requireNonNull(owners.of(process, path));
+        Owner before = Objects.requireNonNull(view.owners.of(process, path));
         Owner after =
                 new Owner(
                         uid == UNCHANGED ? before.uid() : uid,
@@ -63,7 +70,10 @@ public final class OwnerCalls {
         if (!caller.isPrivileged() && !staysOwn && !after.equals(before)) {
             return EPERM;
         }
-        owners.set(process, path, after);
+        view.owners.set(process, path, after);
+        if (file != null) {
+            view.times.statusChanged(file, process.program.time(CLOCK_REALTIME));
+        }
         return OK;
     }
 }

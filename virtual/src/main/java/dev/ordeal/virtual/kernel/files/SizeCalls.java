@@ -126,7 +126,7 @@ public final class SizeCalls {
                 return Errno.of(error);
             }
             program.disk.beforeTruncate(file.disk(), size);
-            view.touch(file.inode(), program.time(CLOCK_REALTIME));
+            view.times.modified(file.inode(), program.time(CLOCK_REALTIME));
         }
         return BY_KERNEL;
     }

@@ -2,22 +2,21 @@ package dev.ordeal.virtual.kernel.files;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_FDCWD;
-import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_SYMLINK_NOFOLLOW;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.UTIME_NOW;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.UTIME_OMIT;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+import static dev.ordeal.virtual.kernel.files.FileTimes.OMITTED;
 
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.Timespec;
 import dev.ordeal.virtual.kernel.abi.Structs.Timeval;
 import dev.ordeal.virtual.kernel.abi.Structs.Utimbuf;
-import dev.ordeal.virtual.kernel.host.HostFiles;
-import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.host.Inode;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
-import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.Program;
+import org.jspecify.annotations.Nullable;
 
-/// The calls that set the times of a file. Only the time of modification is kept.
+/// The calls that set the times of access and modification of a file.
 public final class UtimeCalls {
 
     private final Program program;
@@ -29,29 +28,17 @@ public final class UtimeCalls {
     }
 
     public Result utimensat(LinuxThread thread, int dirfd, long pathname, long times, int flags) {
-        long nsec =
-                times == 0
-                        ? UTIME_NOW
-                        : thread.memory().i64(times + Timespec.SIZE + Timespec.TV_NSEC);
-        if (nsec == UTIME_OMIT) {
-            return BY_KERNEL;
-        }
-        long mtime =
-                nsec == UTIME_NOW
-                        ? program.time(CLOCK_REALTIME)
-                        : seconds(thread, times + Timespec.SIZE) + nsec;
-        return setMtime(thread, dirfd, pathname, flags, mtime);
+        Inode file = file(thread, dirfd, pathname, flags);
+        return times == 0
+                ? touch(file)
+                : set(file, timespec(thread, times), timespec(thread, times + Timespec.SIZE));
     }
 
     public Result futimesat(LinuxThread thread, int dirfd, long pathname, long times) {
-        long mtime =
-                times == 0
-                        ? program.time(CLOCK_REALTIME)
-                        : seconds(thread, times + Timeval.SIZE)
-                                + 1_000
-                                        * thread.memory()
-                                                .i64(times + Timeval.SIZE + Timeval.TV_USEC);
-        return setMtime(thread, dirfd, pathname, 0, mtime);
+        Inode file = file(thread, dirfd, pathname, 0);
+        return times == 0
+                ? touch(file)
+                : set(file, timeval(thread, times), timeval(thread, times + Timeval.SIZE));
     }
 
     public Result utimes(LinuxThread thread, long filename, long times) {
@@ -59,11 +46,28 @@ public final class UtimeCalls {
     }
 
     public Result utime(LinuxThread thread, long filename, long times) {
-        long mtime =
-                times == 0
-                        ? program.time(CLOCK_REALTIME)
-                        : seconds(thread, times + Utimbuf.MODTIME);
-        return setMtime(thread, AT_FDCWD, filename, 0, mtime);
+        Inode file = file(thread, AT_FDCWD, filename, 0);
+        return times == 0
+                ? touch(file)
+                : set(file, seconds(thread, times), seconds(thread, times + Utimbuf.MODTIME));
+    }
+
+    private @Nullable Inode file(LinuxThread thread, int dirfd, long pathname, int flags) {
+        return pathname == 0
+                ? view.changeable(thread.process, dirfd)
+                : view.changeable(thread, dirfd, pathname, flags);
+    }
+
+    private long timespec(LinuxThread thread, long address) {
+        long nsec = thread.memory().i64(address + Timespec.TV_NSEC);
+        if (nsec == UTIME_OMIT) {
+            return OMITTED;
+        }
+        return nsec == UTIME_NOW ? program.time(CLOCK_REALTIME) : seconds(thread, address) + nsec;
+    }
+
+    private static long timeval(LinuxThread thread, long address) {
+        return seconds(thread, address) + 1_000 * thread.memory().i64(address + Timeval.TV_USEC);
     }
 
     /// A `time_t`, in nanoseconds.
@@ -71,20 +75,14 @@ public final class UtimeCalls {
         return thread.memory().i64(address) * 1_000_000_000L;
     }
 
-    private Result setMtime(LinuxThread thread, int dirfd, long pathname, int flags, long mtime) {
-        boolean follows = (flags & AT_SYMLINK_NOFOLLOW) == 0;
-        int file =
-                pathname == 0
-                        ? Linux.pidfdGetfd(thread.process.pidfd, dirfd)
-                        : Paths.find(
-                                thread.process, Paths.argument(thread, dirfd, pathname), follows);
-        if (file >= 0) {
-            String path = Linux.readlink("/proc/self/fd/" + file);
-            view.setMtime(
-                    view.inodes.of(program.paths, path, HostFiles.inode(file)),
-                    mtime,
-                    program.time(CLOCK_REALTIME));
-            Linux.close(file);
+    private Result touch(@Nullable Inode file) {
+        long now = program.time(CLOCK_REALTIME);
+        return set(file, now, now);
+    }
+
+    private Result set(@Nullable Inode file, long atime, long mtime) {
+        if (file != null && (atime != OMITTED || mtime != OMITTED)) {
+            view.times.set(file, atime, mtime, program.time(CLOCK_REALTIME));
         }
         return BY_KERNEL;
     }
