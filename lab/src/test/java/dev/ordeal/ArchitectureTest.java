@@ -18,7 +18,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.ordeal.virtual.agent.Agent;
 import dev.ordeal.workloads.run.Runner;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -81,6 +86,9 @@ final class ArchitectureTest {
         "dev.ordeal.virtual.world..",
         "dev.ordeal.workloads.plan.."
     };
+
+    private static final String REAL_DATE =
+            "java\\.(lang\\.System\\.currentTimeMillis|time\\.\\w+\\.(now|system\\w*))\\(.*|java\\.util\\.Date\\.<init>\\(\\)";
 
     /// Without this test, a rule about a renamed package would apply to no class, and would always pass.
     @ParameterizedTest
@@ -369,6 +377,56 @@ final class ArchitectureTest {
                         describe(
                                 "it is a clock or unseeded randomness",
                                 access -> unrepeatable.contains(access.getTarget().getFullName())))
+                .check(OURS);
+    }
+
+    /// The agent gives our own code the simulated clock, but only some of the JDK's classes. Clients, stubs and the runner must not use
+    /// another one that reads the date, or runs would depend on the day on which they happen.
+    @Test
+    void codeInASimulationUsesNoJdkClassThatReadsTheRealDate() {
+        assertThat(readsTheRealDate("sun.security.ssl.SSLSessionImpl")).isTrue();
+        assertThat(readsTheRealDate("java.util.Date")).isFalse();
+
+        Set<String> outsideOfSimulations = Set.of("cli", "lab");
+        assertThat(
+                        OURS.stream()
+                                .filter(type -> !outsideOfSimulations.contains(module(type)))
+                                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                                .map(dependency -> dependency.getTargetClass().getName())
+                                .filter(name -> name.matches("(javax?|jdk|sun|com\\.sun)\\..*"))
+                                .distinct()
+                                // Calls of its methods are rewritten in the caller.
+                                .filter(name -> !name.equals(System.class.getName()))
+                                .filter(ArchitectureTest::readsTheRealDate))
+                .isEmpty();
+    }
+
+    private static boolean readsTheRealDate(String jdkClass) {
+        String name = jdkClass.replace('.', '/');
+        try (InputStream code = ClassLoader.getSystemResourceAsStream(name + ".class")) {
+            return code != null
+                    && new String(code.readAllBytes(), StandardCharsets.ISO_8859_1)
+                            .contains("currentTimeMillis")
+                    && !Agent.rewrites(name);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The agent does not rewrite the simulation itself.
+    @Test
+    void theSimulationNeverReadsTheRealDate() {
+        noClasses()
+                .that()
+                .resideInAPackage("dev.ordeal.virtual..")
+                // It answers the threads that are outside of any simulation.
+                .and()
+                .doNotHaveFullyQualifiedName("dev.ordeal.virtual.agent.Hooks")
+                .should()
+                .accessTargetWhere(
+                        describe(
+                                "it is the real date",
+                                access -> access.getTarget().getFullName().matches(REAL_DATE)))
                 .check(OURS);
     }
 

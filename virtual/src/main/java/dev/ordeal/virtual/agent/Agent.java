@@ -32,6 +32,9 @@ public final class Agent implements ClassFileTransformer {
                     "java/time/InstantSource",
                     "java/util/ImmutableCollections",
                     "java/net/DatagramSocket",
+                    "java/net/HttpCookie",
+                    "java/text/SimpleDateFormat",
+                    "java/util/zip/ZipOutputStream",
                     "java/lang/Runtime",
                     "java/lang/ref/ReferenceQueue",
                     "java/lang/ref/WeakReference");
@@ -92,7 +95,8 @@ public final class Agent implements ClassFileTransformer {
                 || name.startsWith("sun/");
     }
 
-    private static boolean wanted(String name) {
+    /// Whether this class of the JDK, such as `java/util/Date`, is rewritten, and so reads the simulated clock.
+    public static boolean rewrites(String name) {
         return IN_JDK.contains(name)
                 || WITH_MEMBERS.contains(name)
                 || name.startsWith("java/util/ImmutableCollections$")
@@ -120,7 +124,7 @@ public final class Agent implements ClassFileTransformer {
         instrumentation.addTransformer(new Agent(), true);
         Class<?>[] loaded =
                 Stream.of(instrumentation.getAllLoadedClasses())
-                        .filter(type -> wanted(type.getName().replace('.', '/')))
+                        .filter(type -> rewrites(type.getName().replace('.', '/')))
                         .filter(instrumentation::isModifiableClass)
                         .toArray(Class[]::new);
         instrumentation.retransformClasses(loaded);
@@ -150,7 +154,7 @@ public final class Agent implements ClassFileTransformer {
         if (name == null
                 || (loader == null && name.startsWith("dev/ordeal/virtual/"))
                 || name.startsWith("org/objectweb/asm/")
-                || (inJdk(name, loader) && !wanted(name))) {
+                || (inJdk(name, loader) && !rewrites(name))) {
             return null;
         }
         if (loader instanceof WatchedClasses classes && classes.isWatched(name)) {
