@@ -164,7 +164,7 @@ final class PlanJsonTest {
     void writesReadableText() {
         assertThat(PlanJson.write(small()).lines())
                 .hasSizeLessThan(56)
-                .contains("{", "  \"version\": 6,", "    \"workload\": \"register\",")
+                .contains("{", "  \"version\": 7,", "    \"workload\": \"register\",")
                 .anyMatch(line ->
                         line.startsWith("    {\"id\": 1, \"atNanos\": ")
                                 && line.contains("\"fault\": \"kill ")
@@ -176,7 +176,7 @@ final class PlanJsonTest {
     void aPlanKeepsItsKindOfDiskAndOneOfVersionFourIsLenient() {
         Scenario strict = small().on(RunSpec.ClusterKind.VIRTUAL).withDisk(DiskKind.STRICT);
         String text = PlanJson.write(strict);
-        String older = text.replace("6,\n  \"disk\": \"strict\"", "4");
+        String older = text.replace("7,\n  \"disk\": \"strict\"", "4");
 
         assertThat(PlanJson.read(text).withSeed(7).withClients(3).disk())
                 .isEqualTo(DiskKind.STRICT);
@@ -199,6 +199,18 @@ final class PlanJsonTest {
     }
 
     @Test
+    void aPlanKeepsItsDateAndOneOfVersionSixHasTheDefault() {
+        String text = PlanJson.write(small().ignoring(List.of("commit")));
+        String dated =
+                text.replace("\"ignoredChecks\"", "\"date\": \"2031-05-06\", \"ignoredChecks\"");
+
+        Scenario rewritten = PlanJson.read(PlanJson.write(PlanJson.read(dated).withSeed(7)));
+        assertThat(rewritten.rules().date()).isEqualTo("2031-05-06");
+        assertThat(PlanJson.read(text.replace("\"version\": 7", "\"version\": 6")).rules().date())
+                .isEqualTo("2027-01-15");
+    }
+
+    @Test
     void generatedDemandsAreNotListed() {
         Scenario scenario =
                 Scenario.of(small().spec(), small().conditions()).withArrivals(List.of());
@@ -213,9 +225,9 @@ final class PlanJsonTest {
 
     static Stream<Arguments> bad() {
         return Stream.of(
-                arguments("\"version\": 6", "\"version\": 7", "version 7"),
-                arguments("\"version\": 6", "\"version\": 1", "version 1"),
-                arguments("\"version\": 6,", "", "does not begin with its version"),
+                arguments("\"version\": 7", "\"version\": 8", "version 8"),
+                arguments("\"version\": 7", "\"version\": 1", "version 1"),
+                arguments("\"version\": 7,", "", "does not begin with its version"),
                 arguments("\"register\"", "\"registre\"", "spec.workload: there is no workload"),
                 arguments("\"register\"", "null", "spec.workload: "),
                 arguments("\"nodes\": 3", "\"nodes\": 12", "spec: --nodes must be 1 to 9, not 12"),
@@ -298,7 +310,7 @@ final class PlanJsonTest {
                         new Arrival(5, 4, Operation.declare("round 1", List.of("a", "b"))));
         String old =
                 PlanJson.write(scenario.withArrivals(arrivals))
-                        .replace("\"version\": 6", "\"version\": 2")
+                        .replace("\"version\": 7", "\"version\": 2")
                         .replace("    \"stragglers\": 0.0,\n", "")
                         .replace(", \"moment\": null", "")
                         .replace("    \"system\": \"ordeal-raft\",\n", "")

@@ -54,6 +54,7 @@ final class Description {
     final LoadDescription load;
     final LogRules logRules;
     final Promises promises;
+    final RunKeys run;
     final List<ServiceReader.Chore> chores;
     final ChecksSection checks;
     final @Nullable DatabaseSection database;
@@ -144,6 +145,7 @@ final class Description {
                         .map(section -> DescribedImage.read(section, here))
                         .orElse(null);
         inherit = inherit();
+        run = RunKeys.read(all);
         for (ServiceReader.Chore chore : chores) {
             if (!chore.service().isEmpty() && !mayBeService(chore.service())) {
                 all.problem("chores", "chores: there is no service \"" + chore.service() + "\"");

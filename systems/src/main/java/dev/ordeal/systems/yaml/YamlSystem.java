@@ -23,6 +23,7 @@ import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.RunsCommands;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Shells;
@@ -36,6 +37,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,7 @@ class YamlSystem extends DescribedSystem
                 ContainerImage,
                 Explorable,
                 CallsOutside,
+                RunPreferences,
                 AutoCloseable {
     private final Description description;
     private final Services usual;
@@ -190,6 +193,16 @@ class YamlSystem extends DescribedSystem
     @Override
     public List<Map.Entry<String, String>> configuration() {
         return ConfiguredValues.of(description.file);
+    }
+
+    @Override
+    public Optional<String> cluster() {
+        return description.run.cluster();
+    }
+
+    @Override
+    public Optional<LocalDate> date() {
+        return description.run.date();
     }
 
     @Override

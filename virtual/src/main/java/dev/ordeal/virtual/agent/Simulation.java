@@ -86,7 +86,11 @@ public final class Simulation {
     private long passed;
 
     public Simulation(long seed) {
-        world = new World(seed);
+        this(new World(seed));
+    }
+
+    public Simulation(World world) {
+        this.world = world;
         threads = new Threads(world);
         nio = new Channels(this);
         tester = node(World.TESTER);

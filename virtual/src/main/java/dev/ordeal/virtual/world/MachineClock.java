@@ -1,24 +1,27 @@
 package dev.ordeal.virtual.world;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.function.LongSupplier;
 
 /// The clocks of one machine: the wall clock, which can be set, and the monotonic one. Processes that follow each other on the machine
 /// share them.
 public final class MachineClock {
-    private static final long EPOCH_NANOS = 1_800_000_000_000_000_000L;
-
+    private final long startNanos;
     private final LongSupplier nanos;
     private long aheadNanos;
 
-    /// @param nanos the time since the start of the run
-    MachineClock(LongSupplier nanos) {
+    /// @param start what the wall clock shows at the start of the run
+    /// @param nanos the time since then
+    MachineClock(Instant start, LongSupplier nanos) {
+        this.startNanos = ChronoUnit.NANOS.between(Instant.EPOCH, start);
         this.nanos = nanos;
     }
 
     /// The time since 1970 that the wall clock shows.
     public long wallNanos() {
-        return EPOCH_NANOS + nanos.getAsLong() + aheadNanos;
+        return startNanos + nanos.getAsLong() + aheadNanos;
     }
 
     /// What the monotonic clock shows.

@@ -3,6 +3,7 @@ package dev.ordeal.virtual.world;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ final class Machines {
 
     private final Scheduler scheduler;
     private final long seed;
+    private final Instant start;
     private final Map<String, Host> hosts = new LinkedHashMap<>();
     private final Map<String, Link> links = new HashMap<>();
 
@@ -39,7 +41,8 @@ final class Machines {
 
     private int ports;
 
-    Machines(Scheduler scheduler, long seed) {
+    Machines(Scheduler scheduler, long seed, Instant start) {
+        this.start = start;
         this.scheduler = scheduler;
         this.seed = seed;
     }
@@ -49,7 +52,7 @@ final class Machines {
     }
 
     private Host newHost(String name) {
-        MachineClock clock = new MachineClock(scheduler::nanos);
+        MachineClock clock = new MachineClock(start, scheduler::nanos);
         Disk disk = new Disk(scheduler::nanos, seed ^ name.hashCode());
         return new Host(name, hosts.size(), fixed, clock, disk);
     }

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,9 +35,9 @@ public final class Network {
     public final TcpFaults faults;
     public final Attachments attachments = new Attachments();
 
-    Network(Scheduler scheduler, long seed) {
+    Network(Scheduler scheduler, long seed, Instant start) {
         this.scheduler = scheduler;
-        this.machines = new Machines(scheduler, seed);
+        this.machines = new Machines(scheduler, seed, start);
         this.resets = new Resets(scheduler, ~seed);
         this.faults = new TcpFaults(scheduler, machines, connections);
         this.traffic = new Traffic(scheduler);

@@ -1,6 +1,9 @@
 package dev.ordeal.virtual.world;
 
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -9,6 +12,9 @@ import java.util.stream.Stream;
 public final class World {
     /// The name of the machine of whoever tests.
     public static final String TESTER = "world";
+
+    /// No run takes its date from the real clock, because it must repeat on any day.
+    public static final LocalDate DEFAULT_DATE = LocalDate.of(2027, 1, 15);
 
     private static final long SYNC_NANOS = 1_000_000;
 
@@ -21,11 +27,16 @@ public final class World {
     private long usualSyncNanos = SYNC_NANOS;
 
     public World(long seed) {
+        this(seed, DEFAULT_DATE);
+    }
+
+    /// @param date the day on which the run starts
+    public World(long seed, LocalDate date) {
         order = new SplittableRandom(seed);
         seeds = order.split();
         scheduler = new Scheduler(order, trace);
         events = new Events(scheduler);
-        net = new Network(scheduler, seeds.nextLong());
+        net = new Network(scheduler, seeds.nextLong(), startOf(date));
         // The machine of whoever tests has the first address, which programs would take for that of
         // the whole network.
         var unused = net.host(TESTER);
@@ -62,6 +73,11 @@ public final class World {
     }
 
     // Time
+
+    /// What the wall clocks show at the start of a run with this date.
+    public static Instant startOf(LocalDate date) {
+        return date.atTime(8, 0).toInstant(ZoneOffset.UTC);
+    }
 
     /// The time since the start.
     public long nanos() {

@@ -3,6 +3,9 @@ package dev.ordeal.workloads.execute;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.results.record.Folders;
@@ -211,6 +214,18 @@ final class SimulatedJvm implements AutoCloseable {
         return new RunDirectory(folder.path().resolve(InsideRun.FOLDER));
     }
 
+    /// Whether the last try got past the start of its nodes.
+    boolean hasBegunLoad() {
+        return hasBegunLoad(lastTry());
+    }
+
+    private static boolean hasBegunLoad(RunDirectory run) {
+        return run.history().toFile().length() > 0
+                && Histories.readWritten(run.history())
+                        .nemesis(NemesisEvent.PhaseEntered.class)
+                        .anyMatch(entered -> entered.phase() == RunPhase.LOAD);
+    }
+
     private Result carryOut(
             Scenario scenario, @Nullable RunDirectory directory, @Nullable Path steps) {
         Path run = folder.path().resolve(InsideRun.FOLDER);
@@ -228,7 +243,14 @@ final class SimulatedJvm implements AutoCloseable {
             String kind = directory == null ? TRY : RECORDED;
             String file = steps == null ? "" : steps.toAbsolutePath().toString();
             long at = debugging == null ? -1 : debugging.atNanos();
-            requests.write("%s %s %s %s%n".formatted(scenario.spec().seed(), kind, at, file));
+            requests.write(
+                    "%s %s %s %s %s%n"
+                            .formatted(
+                                    scenario.spec().seed(),
+                                    scenario.rules().date(),
+                                    kind,
+                                    at,
+                                    file));
             requests.flush();
             Result result = directory == null ? answer() : watchedAnswer(run, directory);
             if (directory != null) {
@@ -239,6 +261,9 @@ final class SimulatedJvm implements AutoCloseable {
                 String nodes = run.resolve(InsideRun.NODES).toString();
                 String moved = directory == null ? InsideRun.NODES : directory.nodes().toString();
                 String why = Files.readString(failure).replace(nodes, moved);
+                if (!hasBegunLoad(directory == null ? lastTry() : directory)) {
+                    why = DateHint.addTo(why, scenario);
+                }
                 throw Files.exists(run.resolve(InsideRun.UNANSWERED))
                         ? new ClusterException(why, new RunException.Unanswered(why))
                         : new ClusterException(why);

@@ -8,6 +8,7 @@ import dev.ordeal.virtual.agent.Uncontrolled;
 import dev.ordeal.virtual.agent.VirtualNode;
 import dev.ordeal.virtual.kernel.LinuxProgram;
 import dev.ordeal.virtual.kernel.Requirements;
+import dev.ordeal.virtual.world.World;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -15,6 +16,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -59,18 +61,21 @@ final class SimulatedJvmMain {
         Thread.ofPlatform().daemon().name("requests").start(() -> read(requests));
         KeptClasses classes = new KeptClasses(STATELESS);
         while (true) {
-            // The seed, the kind of run, when a debugger is let in (-1: never), and the file for
-            // the steps, if there is one.
-            String[] request = requests.take().split(" ", 4);
-            Simulation simulation = new Simulation(Long.parseLong(request[0]));
-            if (!request[3].isEmpty()) {
-                simulation.world.recordSteps(Path.of(request[3]));
+            // The seed, the date, the kind of run, when a debugger is let in (-1: never), and the
+            // file for the steps, if there is one.
+            String[] request = requests.take().split(" ", 5);
+            Simulation simulation =
+                    new Simulation(
+                            new World(Long.parseLong(request[0]), LocalDate.parse(request[1])));
+            boolean isTry = request[2].equals(SimulatedJvm.TRY);
+            if (!request[4].isEmpty()) {
+                simulation.world.recordSteps(Path.of(request[4]));
             }
-            if (request[1].equals(SimulatedJvm.TRY)) {
+            if (isTry) {
                 simulation.world.net.traffic.neverRecord();
                 simulation.world.events.record();
             }
-            long debuggedAt = Long.parseLong(request[2]);
+            long debuggedAt = Long.parseLong(request[3]);
             if (debuggedAt >= 0) {
                 var unused =
                         simulation.world.after(
@@ -96,7 +101,7 @@ final class SimulatedJvmMain {
                 log.println(e.getMessage());
                 Runtime.getRuntime().halt(1);
             }
-            if (request[1].equals(SimulatedJvm.TRY)) {
+            if (isTry) {
                 EventFile.write(
                         simulation.world.events.recorded(),
                         InsideRun.FOLDER.resolve(EventFile.NAME));

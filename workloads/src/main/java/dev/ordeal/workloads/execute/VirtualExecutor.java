@@ -4,10 +4,8 @@ import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.declared.LateWork;
-import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.CheckProgram;
@@ -57,7 +55,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                     cut == null
                             || switch (cut.cause()) {
                                 case NOT_STARTED, UNANSWERED -> false;
-                                case CANCELLED, OVER_LIMIT, FAILED -> hasBegunLoad(jvm.lastTry());
+                                case CANCELLED, OVER_LIMIT, FAILED -> jvm.hasBegunLoad();
                             };
             return hasHistory
                     ? judge(jvm.lastTry(), plan, cut)
@@ -98,18 +96,11 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
     }
 
     private static Outcome.Cause causeOf(ClusterException failure, SimulatedJvm jvm) {
-        if (!jvm.isInStep() || hasBegunLoad(jvm.lastTry())) {
+        if (!jvm.isInStep() || jvm.hasBegunLoad()) {
             jvm.kill(); // The next try must not inherit what is wrong with this JVM.
             return Outcome.Cause.FAILED;
         }
         return Failure.isUnanswered(failure) ? Outcome.Cause.UNANSWERED : Outcome.Cause.NOT_STARTED;
-    }
-
-    private static boolean hasBegunLoad(RunDirectory run) {
-        return run.history().toFile().length() > 0
-                && Histories.readWritten(run.history())
-                        .nemesis(NemesisEvent.PhaseEntered.class)
-                        .anyMatch(entered -> entered.phase() == RunPhase.LOAD);
     }
 
     private static Outcome judge(RunDirectory directory, Scenario plan, Outcome.@Nullable Cut cut) {

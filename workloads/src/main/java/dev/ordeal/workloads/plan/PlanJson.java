@@ -54,6 +54,7 @@ import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -67,15 +68,15 @@ import org.jspecify.annotations.Nullable;
 /// The names of record components are the names of the fields, so a new component or kind of fault needs no change here. Increase
 /// [#VERSION] if an older Ordeal would misread the new form.
 public final class PlanJson {
-    static final int VERSION = 6;
+    static final int VERSION = 7;
 
     /// The oldest version that this class reads. It has no field for the system, and other names for the arguments of operations.
     /// Version 3 has no retries, no limits of sessions and files, no stragglers, and no strikes that wait for a moment. Version 4 has no
-    /// kind of disk, no timing and no triggers. Version 5 has no rules, and lists all demands.
+    /// kind of disk, no timing and no triggers. Version 5 has no rules, and lists all demands. Version 6 has no date.
     private static final int MIN_VERSION = 2;
 
     /// The rules that a plan has only if they differ from the default.
-    private static final List<String> OPTIONAL_RULES = List.of("settle", "isImpatient");
+    private static final List<String> OPTIONAL_RULES = List.of("settle", "isImpatient", "date");
 
     /// The settings of nodes that came with version 4.
     private static final List<String> ADDED = List.of("maxSessions", "segmentBytes");
@@ -209,12 +210,18 @@ public final class PlanJson {
     private static SimpleModule words() {
         SimpleModule words = new SimpleModule();
         for (Class<?> type :
-                List.of(NodeId.class, Duration.class, ClusterKind.class, DiskKind.class)) {
+                List.of(
+                        NodeId.class,
+                        Duration.class,
+                        LocalDate.class,
+                        ClusterKind.class,
+                        DiskKind.class)) {
             words.addSerializer(type, ToStringSerializer.instance);
         }
         words.addDeserializer(NodeId.class, word(NodeId::new));
         words.addDeserializer(Fault.class, word(Faults::named));
         words.addDeserializer(Duration.class, word(Duration::parse));
+        words.addDeserializer(LocalDate.class, word(LocalDate::parse));
         words.addDeserializer(
                 Workload.class, word(it -> known(Workload.named(it), "workload", it)));
         words.addDeserializer(

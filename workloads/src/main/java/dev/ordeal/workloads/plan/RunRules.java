@@ -2,23 +2,29 @@ package dev.ordeal.workloads.plan;
 
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.system.LogRules;
+import dev.ordeal.nemesis.system.RunPreferences;
+import dev.ordeal.virtual.world.World;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What counts as a failure in a run. A plan stores its rules, so that every run of it is judged in the same way.
+/// What counts as a failure in a run, and its date. A plan stores its rules, so that every run of it is judged in the same way.
 ///
 /// @param ignoredChecks the names of the checks that do not judge the run
 /// @param allowedFailures the expected failures of nodes, as texts or patterns of [LogRules]
 /// @param startTimeout how long the nodes may take to start; they get more time while they make progress
 /// @param settle a longer pause before the reads of the end, for a description that has no `settle`; zero: none
 /// @param isImpatient whether it waits for late work only as long as a run in real time; set while a plan is shrunk
+/// @param date the day on which a run in virtual time starts
 public record RunRules(
         List<String> ignoredChecks,
         List<String> allowedFailures,
         Duration startTimeout,
         Duration settle,
-        boolean isImpatient) {
+        boolean isImpatient,
+        LocalDate date) {
     public static final RunRules DEFAULT =
             new RunRules(List.of(), List.of(), ClusterSpec.START_TIMEOUT);
 
@@ -30,31 +36,59 @@ public record RunRules(
 
     public RunRules(
             List<String> ignoredChecks, List<String> allowedFailures, Duration startTimeout) {
-        this(ignoredChecks, allowedFailures, startTimeout, Duration.ZERO, false);
+        this(
+                ignoredChecks,
+                allowedFailures,
+                startTimeout,
+                Duration.ZERO,
+                false,
+                World.DEFAULT_DATE);
     }
 
     /// Adds checks to the ignored ones.
     public RunRules ignoring(List<String> checks) {
         return new RunRules(
-                union(ignoredChecks, checks), allowedFailures, startTimeout, settle, isImpatient);
+                union(ignoredChecks, checks),
+                allowedFailures,
+                startTimeout,
+                settle,
+                isImpatient,
+                date);
     }
 
     /// Adds failures to the allowed ones.
     public RunRules allowing(List<String> failures) {
         return new RunRules(
-                ignoredChecks, union(allowedFailures, failures), startTimeout, settle, isImpatient);
+                ignoredChecks,
+                union(allowedFailures, failures),
+                startTimeout,
+                settle,
+                isImpatient,
+                date);
     }
 
     public RunRules withStartTimeout(Duration timeout) {
-        return new RunRules(ignoredChecks, allowedFailures, timeout, settle, isImpatient);
+        return new RunRules(ignoredChecks, allowedFailures, timeout, settle, isImpatient, date);
     }
 
     public RunRules withSettle(Duration pause) {
-        return new RunRules(ignoredChecks, allowedFailures, startTimeout, pause, isImpatient);
+        return new RunRules(ignoredChecks, allowedFailures, startTimeout, pause, isImpatient, date);
+    }
+
+    /// The same rules with the date that the description of the system has today.
+    public RunRules withDateOf(RunSpec spec) {
+        LocalDate described =
+                Optional.of(spec)
+                        .filter(run -> run.cluster().isVirtual())
+                        .flatMap(run -> KnownSystems.named(run.system()))
+                        .flatMap(system -> RunPreferences.of(system).date())
+                        .orElse(World.DEFAULT_DATE);
+        return new RunRules(
+                ignoredChecks, allowedFailures, startTimeout, settle, isImpatient, described);
     }
 
     RunRules withImpatience(boolean impatient) {
-        return new RunRules(ignoredChecks, allowedFailures, startTimeout, settle, impatient);
+        return new RunRules(ignoredChecks, allowedFailures, startTimeout, settle, impatient, date);
     }
 
     private static List<String> union(List<String> first, List<String> second) {

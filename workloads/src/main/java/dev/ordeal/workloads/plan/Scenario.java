@@ -87,7 +87,7 @@ public record Scenario(
             List<Delivery> deliveries,
             RunPlan plan,
             DiskKind disk) {
-        this(spec, conditions, deliveries, plan, disk, null, RunRules.DEFAULT);
+        this(spec, conditions, deliveries, plan, disk, null, RunRules.DEFAULT.withDateOf(spec));
     }
 
     /// A scenario with lenient disks.
@@ -130,6 +130,11 @@ public record Scenario(
 
     public Scenario withRules(RunRules others) {
         return new Scenario(spec, conditions, deliveries, plan, disk, timing, others);
+    }
+
+    /// The same scenario with the date that its description has today, so that certificates which were renewed since are valid.
+    public Scenario withDescribedDate() {
+        return withRules(rules.withDateOf(spec));
     }
 
     /// The same scenario with these checks ignored, too.

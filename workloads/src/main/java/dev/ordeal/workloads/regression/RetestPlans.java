@@ -16,7 +16,7 @@ final class RetestPlans implements PlanSource {
     private volatile @Nullable Variants variants;
 
     RetestPlans(Regression regression, long seed) {
-        Scenario plan = regression.plan();
+        Scenario plan = regression.plan().withDescribedDate();
         // A shrunk plan has too few demands and final reads to show that a correct system is valid.
         this.stored =
                 plan.with(

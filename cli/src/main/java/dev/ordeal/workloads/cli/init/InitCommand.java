@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -79,7 +81,7 @@ public final class InitCommand extends OrdealCommand {
         Path yaml = folder.resolve("ordeal.yaml");
         Map<Path, String> files = new LinkedHashMap<>();
         String client = client();
-        files.put(yaml, resource("ordeal.yaml").replace("START", start).replace("CLIENT", client));
+        files.put(yaml, template("ordeal.yaml").replace("START", start).replace("CLIENT", client));
         files.put(folder.resolve(file(client)), resource(language + "/" + file(client)));
         if (example) {
             String source = (isJava ? "java/" : "python/") + file(server);
@@ -104,10 +106,10 @@ public final class InitCommand extends OrdealCommand {
         WrongArgument.when(!Files.isRegularFile(file), "--from: there is no file %s", file);
         ComposeDraft draft = WrongArgument.ifRefused(() -> new ComposeDraft(file));
         Path yaml = folder.resolve("ordeal.yaml").normalize();
-        write(Map.of(yaml, draft.fill(resource("compose.yaml"), folder)));
+        write(Map.of(yaml, draft.fill(template("compose.yaml"), folder)));
         draft.notes().forEach(out()::println);
         out().printf(
-                        "next: write your requests under operations; then run: %s --cluster virtual --faults kill,pause%n",
+                        "next: write your requests under operations; then run: %s --faults kill,pause%n",
                         Program.command("run", "operations", "--system", yaml));
         return 0;
     }
@@ -145,6 +147,12 @@ public final class InitCommand extends OrdealCommand {
     /// The last word of a command.
     private static String file(String command) {
         return command.substring(command.lastIndexOf(' ') + 1);
+    }
+
+    /// A description in which a certificate that is made today is valid.
+    private static String template(String name) throws IOException {
+        return resource(name)
+                .replace("TOMORROW", LocalDate.now(ZoneOffset.UTC).plusDays(1).toString());
     }
 
     static String resource(String name) throws IOException {

@@ -229,9 +229,9 @@ public final class ExploreCommand extends OrdealCommand {
                         : Journal.begin(directory, space.base(), null));
     }
 
-    /// Adds the rules of these options to a stored plan, which may be too old to have any.
+    /// Adds the rules of these options to a stored plan, which may be too old to have any, and gives it the date of the description.
     public Scenario withRules(Scenario stored) {
-        return record.rules.addTo(stored);
+        return record.rules.addTo(stored).withDescribedDate();
     }
 
     private String title(Space space, long ofSeed) {

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.CallsOutside;
+import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -231,7 +232,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "KIND",
             completionCandidates = Clusters.class,
             description = {
-                "Where the nodes run. Default: virtual for an ordeal.yaml with services or outside, attach for one with attach or compose, otherwise ${DEFAULT-VALUE}.",
+                "Where the nodes run. Default: the cluster that the ordeal.yaml names, virtual for one with services or outside, attach for one with attach or compose, otherwise ${DEFAULT-VALUE}.",
                 "process: as local processes.",
                 "netns: as local processes, each in its own network namespace (Linux).",
                 "docker: in containers.",
@@ -365,6 +366,10 @@ public final class RunCommand extends OrdealCommand {
     }
 
     static ClusterKind defaultCluster(TestedSystem tested) {
+        Optional<String> described = RunPreferences.of(tested).cluster();
+        if (described.isPresent()) {
+            return Clusters.kind(described.get(), ClusterKind.values());
+        }
         if (!CallsOutside.of(tested).isEmpty()) {
             return ClusterKind.VIRTUAL;
         }

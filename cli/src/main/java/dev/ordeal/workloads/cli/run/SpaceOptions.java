@@ -154,7 +154,8 @@ final class SpaceOptions {
             Scenario finding = finding(base);
             return new Space(
                     base,
-                    rules.addTo(finding == null ? RunRules.DEFAULT : finding.rules(), base),
+                    rules.addTo(finding == null ? RunRules.DEFAULT : finding.rules(), base)
+                            .withDateOf(base),
                     fixed,
                     pace.isEmpty() ? null : RunCommand.faultPace(pace),
                     disk == null ? null : DiskOption.kind(disk),

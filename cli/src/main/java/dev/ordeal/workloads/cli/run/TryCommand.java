@@ -109,7 +109,8 @@ public final class TryCommand extends OrdealCommand {
         RunSpec spec = WrongArgument.ifRefused(() -> spec(tested));
         Scenario plan =
                 Scenario.of(spec, Conditions.calm(Simulation.tuning(spec)))
-                        .withRules(RunRules.DEFAULT.withStartTimeout(startTimeout));
+                        .withRules(
+                                RunRules.DEFAULT.withStartTimeout(startTimeout).withDateOf(spec));
         Path nodes = results.folder().resolve("last-try/nodes");
         out().printf("starting %s with --cluster %s%n", tested.name(), spec.cluster().word());
         if (!isRaw) {

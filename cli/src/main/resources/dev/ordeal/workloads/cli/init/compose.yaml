@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=ordeal.schema.json
-# To test it: ordeal run operations --system ordeal.yaml --cluster virtual --faults kill,pause,partition
+# To test it: ordeal run operations --system ordeal.yaml --faults kill,pause,partition
 # docs/reference/compose.md and docs/reference/applications.md explain every line.
 
 name: %s
+cluster: virtual    # a simulation without a real network; attach runs the project on your Docker engine
+date: TOMORROW    # the day on which the simulation starts: certificates must be valid then
 compose:
   file: %s
   nodes: [%s]    # the services that clients call; all others run, too

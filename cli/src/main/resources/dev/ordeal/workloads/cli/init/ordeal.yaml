@@ -24,6 +24,9 @@ start: [START]
 # seed gives the same run in each shell.
 inherit: none
 
+# The day on which runs with --cluster virtual start. Certificates and tokens must be valid then.
+date: TOMORROW
+
 # environment: {STORE_HOME: "{data}"}
 # files: {"conf/store.conf": "listen = {listen:client}\n"}      # files that are written to the node's directory before it starts
 

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -11,6 +12,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +89,7 @@ final class InitCommandTest {
 
     @Test
     void describesTheServicesOfAComposeFile() throws IOException {
+        LocalDate today = LocalDate.now(ZoneOffset.UTC);
         Path compose =
                 Files.writeString(
                         folder.resolve("my #1.yml"),
@@ -106,6 +110,10 @@ services:
         assertThat(services.nodes()).hasToString("[db, api-1, api-2, mail-worker]");
         assertThat(services.clientNodes()).hasToString("[api-1, api-2]");
         assertThat(out.toString()).contains("call api at port 3000", "privileged (db)");
+        assertThat(RunPreferences.of(system).cluster()).contains("virtual");
+        // A certificate of today is valid on that date, also if this test runs across midnight.
+        assertThat(RunPreferences.of(system).date().orElseThrow())
+                .isBetween(today.plusDays(1), today.plusDays(2));
     }
 
     @Test

@@ -1,0 +1,23 @@
+package dev.ordeal.nemesis.system;
+
+import dev.ordeal.checker.api.Internal;
+import java.time.LocalDate;
+import java.util.Optional;
+
+/// Where and on which date a system asks to be run.
+@Internal
+public interface RunPreferences {
+    static RunPreferences of(TestedSystem system) {
+        return system instanceof RunPreferences preferences ? preferences : new RunPreferences() {};
+    }
+
+    /// The default of `--cluster`.
+    default Optional<String> cluster() {
+        return Optional.empty();
+    }
+
+    /// The day on which its runs in virtual time start.
+    default Optional<LocalDate> date() {
+        return Optional.empty();
+    }
+}
