@@ -158,7 +158,7 @@ final class Chaos implements AutoCloseable {
         if (course.isEmpty()) {
             return;
         }
-        FaultRef ref = new FaultRef(++strikes, fault.kind(), fault.text());
+        FaultRef ref = new FaultRef(++strikes, fault.kind(), fault.text(), fault.variant(), "");
         for (Course.Step step : course.get().steps()) {
             Injection injection = step.injection();
             List<String> hit = injection.nodes().stream().map(NodeId::name).toList();

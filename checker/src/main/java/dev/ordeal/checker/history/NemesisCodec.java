@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.NemesisEvent.ClusterFailed;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Converts nemesis events to and from the `f` and `value` of a history's line. Only this class spells their keys.
@@ -35,6 +37,11 @@ public final class NemesisCodec {
     private static final String LOAD = "load";
     private static final String FAILURE = "failure";
     private static final String NODE = "node";
+    private static final String VARIANT = "variant";
+    private static final String TRIGGER = "trigger";
+
+    /// The keys of a `value` that releases up to `d66cbbef` did not write. They only repeat what other keys say in words.
+    @Internal public static final Set<String> NEWER_KEYS = Set.of(VARIANT, TRIGGER);
 
     private NemesisCodec() {}
 
@@ -100,7 +107,13 @@ public final class NemesisCodec {
             long time, String f, Fields fields, List<String> nodes) {
         String name = fields.text("fault");
         int id = (int) fields.number("strike", FaultRef.NO_ID);
-        FaultRef fault = new FaultRef(id, f, name.isEmpty() ? f : name);
+        FaultRef fault =
+                new FaultRef(
+                        id,
+                        f,
+                        name.isEmpty() ? f : name,
+                        fields.text(VARIANT),
+                        fields.text(TRIGGER));
         String evidence = fields.text("evidence");
         return switch (fields.text(PHASE)) {
             case "strike" -> {
@@ -187,6 +200,12 @@ public final class NemesisCodec {
             value.put("strike", fault.id());
         }
         value.putAll(map(PHASE, stage, "fault", fault.fault()));
+        if (!fault.variant().isEmpty()) {
+            value.put(VARIANT, fault.variant());
+        }
+        if (!fault.trigger().isEmpty()) {
+            value.put(TRIGGER, fault.trigger());
+        }
         value.putAll(map(more));
         return value;
     }

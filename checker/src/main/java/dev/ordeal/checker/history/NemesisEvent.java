@@ -22,9 +22,16 @@ public sealed interface NemesisEvent {
     ///
     /// @param id its number in the plan; [#NO_ID] if the line has none
     /// @param kind of fault, such as `partition`
-    /// @param fault its kind and variant, such as `partition leader`
-    record FaultRef(int id, String kind, String fault) {
+    /// @param fault its kind, variant and trigger in words, such as `partition leader`
+    /// @param variant such as `leader` or `one:api`; empty in histories of earlier releases and of other tools
+    /// @param trigger the event for which it waited, such as `after "fsync wal"`; empty if it came at a time, or the variant is unknown
+    record FaultRef(int id, String kind, String fault, String variant, String trigger) {
         public static final int NO_ID = -1;
+
+        /// A fault of which only the words are known.
+        public FaultRef(int id, String kind, String fault) {
+            this(id, kind, fault, "", "");
+        }
 
         /// Equal exactly for events of the same strike; without a number, kinds are compared.
         public Object strike() {

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.jvm;
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.virtual.agent.VirtualNode;
+import dev.ordeal.virtual.world.UndoneChanges;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,7 +88,7 @@ final class JavaProgram extends Program {
     }
 
     @Override
-    String loseUnsynced() {
+    UndoneChanges loseUnsynced() {
         return process.losePower();
     }
 

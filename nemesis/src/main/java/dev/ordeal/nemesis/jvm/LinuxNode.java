@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.virtual.kernel.LinuxProgram;
 import dev.ordeal.virtual.world.Node;
+import dev.ordeal.virtual.world.UndoneChanges;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +85,7 @@ final class LinuxNode extends Program {
 
     /// The files are real, and those of another process for the simulation.
     @Override
-    String loseUnsynced() {
+    UndoneChanges loseUnsynced() {
         process().host.timeWait.clear();
         return Machine.outside(() -> process().disk.losePower());
     }

@@ -3,10 +3,14 @@ package dev.ordeal.nemesis.jvm;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.GrowingFile;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.virtual.world.Node;
+import dev.ordeal.virtual.world.UndoneChanges;
 import dev.ordeal.virtual.world.World;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,8 +44,8 @@ abstract class Program {
 
     abstract void signal(int signal);
 
-    /// What a loss of power undoes on the disk of its machine, in words; empty if it is nothing.
-    abstract String loseUnsynced();
+    /// What a loss of power undoes on the disk of its machine.
+    abstract UndoneChanges loseUnsynced();
 
     /// Behind a burst that the reader of the log will report as a flood, lines are dropped and the program is stopped.
     void prints(String line) {
@@ -77,10 +81,24 @@ abstract class Program {
         writeLog();
     }
 
-    /// The disk of its machine loses what was not synced. The log says what that was.
+    /// The disk of its machine loses what was not synced. `power.jsonl` records what that was, and the log says it in words.
     final void losePower() {
-        String lost = loseUnsynced();
-        prints("the power failed and undid " + (lost.isEmpty() ? "nothing" : lost));
+        UndoneChanges undone = loseUnsynced();
+        writeLog();
+        ObjectNode loss =
+                JsonNodeFactory.instance.objectNode().put("logOffset", log.toFile().length());
+        ArrayNode files = loss.putArray("files");
+        for (UndoneChanges.File file : undone.files()) {
+            files.addObject()
+                    .put("name", file.name())
+                    .put("bytes", file.bytes())
+                    .put("bytesLeft", file.bytesLeft());
+        }
+        loss.put("changedNames", undone.changedNames());
+        append(log.resolveSibling("power.jsonl"), loss + "\n");
+
+        String words = undone.inWords();
+        prints("the power failed and undid " + (words.isEmpty() ? "nothing" : words));
         writeLog();
     }
 

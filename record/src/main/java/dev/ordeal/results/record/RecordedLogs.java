@@ -7,18 +7,19 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// The logs of all nodes of a run, by time. They explain a verdict and never decide one, so a missing or damaged log has no lines.
 ///
 /// @param originNanos the beginning of the run, on the clock of `node.log.times`
 public record RecordedLogs(RunDirectory directory, long originNanos) {
     private static final int MOST_CHARACTERS = 400;
-    private static final String POWER_FAILURE = "the power failed and undid ";
 
     /// Of what was written at one time, only so much of the end is read.
     private static final int MOST_BYTES = 32 << 10;
@@ -29,12 +30,17 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
     ///
     /// @param offset where the part of the log begins that has it
     /// @param number in that part
-    public record Line(long atNanos, String node, long offset, int number, String text) {
-        /// What a power failure undid, if this is the line that Ordeal adds to the log for it.
-        public Optional<String> undone() {
-            return text.startsWith(POWER_FAILURE) && !text.equals(POWER_FAILURE + "nothing")
-                    ? Optional.of(text.substring(POWER_FAILURE.length()))
-                    : Optional.empty();
+    /// @param powerLoss null unless this is the line that Ordeal adds to the log for a power failure
+    public record Line(
+            long atNanos,
+            String node,
+            long offset,
+            int number,
+            String text,
+            @Nullable PowerLoss powerLoss) {
+        /// What a power failure undid, if this is its line and it undid anything.
+        public Optional<PowerLoss> undone() {
+            return Optional.ofNullable(powerLoss).filter(loss -> !loss.isEmpty());
         }
     }
 
@@ -62,6 +68,8 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
                     new RandomAccessFile(directory.node(node).resolve("node.log").toFile(), "r")) {
                 List<Part> parts = parts(node);
                 parts.sort(Comparator.comparingLong(part -> distance(moments, part.atNanos)));
+                Map<Long, PowerLoss> losses =
+                        PowerLoss.byLogOffset(directory.node(node).resolve(PowerLoss.FILE));
                 int limit = lines.size() + maxLines;
                 for (Part part : parts) {
                     if (lines.size() >= limit) {
@@ -69,7 +77,7 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
                         break;
                     }
                     isComplete &= part.to - part.from <= MOST_BYTES;
-                    lines.addAll(read(node, log, List.of(part)));
+                    lines.addAll(read(node, log, part, losses));
                 }
             } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
                 // The other nodes still explain something.
@@ -100,28 +108,32 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
         return parts;
     }
 
-    private static List<Line> read(String node, RandomAccessFile log, List<Part> parts)
+    /// @param losses empty in the records of earlier releases
+    private static List<Line> read(
+            String node, RandomAccessFile log, Part part, Map<Long, PowerLoss> losses)
             throws IOException {
+        byte[] bytes = new byte[Math.clamp(part.to - part.from, 0, MOST_BYTES)];
+        log.seek(part.to - bytes.length);
+        log.readFully(bytes);
+        List<String> texts =
+                COLOUR.matcher(new String(bytes, StandardCharsets.UTF_8))
+                        .replaceAll("")
+                        .lines()
+                        .filter(text -> !text.isBlank())
+                        .toList();
         List<Line> lines = new ArrayList<>();
-        for (Part part : parts) {
-            byte[] bytes = new byte[Math.clamp(part.to - part.from, 0, MOST_BYTES)];
-            log.seek(part.to - bytes.length);
-            log.readFully(bytes);
-            List<String> texts =
-                    COLOUR.matcher(new String(bytes, StandardCharsets.UTF_8))
-                            .replaceAll("")
-                            .lines()
-                            .filter(text -> !text.isBlank())
-                            .toList();
-            for (int number = 0; number < texts.size(); number++) {
-                lines.add(
-                        new Line(
-                                part.atNanos,
-                                node,
-                                part.from,
-                                number,
-                                clipped(Secrets.KNOWN.masked(texts.get(number)))));
-            }
+        for (int number = 0; number < texts.size(); number++) {
+            String text = texts.get(number);
+            lines.add(
+                    new Line(
+                            part.atNanos,
+                            node,
+                            part.from,
+                            number,
+                            clipped(Secrets.KNOWN.masked(text)),
+                            losses.isEmpty()
+                                    ? LegacyText.powerLoss(text).orElse(null)
+                                    : losses.get(part.from)));
         }
         return lines;
     }

@@ -229,9 +229,9 @@ final class CallPatterns {
         }
         return later.stream()
                 .filter(strike ->
-                        strike.hits(call.to(), "power silent")
-                                || strike.hits(call.to(), "tcp forget")
-                                || strike.hits(call.from(), "tcp forget"))
+                        strike.hits(call.to(), "power", "silent")
+                                || strike.hits(call.to(), "tcp", "forget")
+                                || strike.hits(call.from(), "tcp", "forget"))
                 .findFirst()
                 .filter(strike -> visibleNanos - strike.fromNanos() > STUCK_NANOS)
                 .map(strike ->

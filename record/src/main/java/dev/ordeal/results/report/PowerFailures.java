@@ -11,17 +11,12 @@ import dev.ordeal.results.record.RecordedLogs;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What the power failures of a run destroyed.
 record PowerFailures(ReportedRun run) {
     private static final int MAX_TEXT = 200;
-
-    /// A file can keep its length and lose its contents.
-    private static final Pattern SAME_LENGTH =
-            Pattern.compile(" \\((\\d+) of its \\1 bytes are left\\)");
 
     private Stream<RecordedLogs.Line> between(long fromNanos, long toNanos) {
         return run.logLines().lines().stream()
@@ -37,10 +32,7 @@ record PowerFailures(ReportedRun run) {
         String losses =
                 between(strike.fromNanos() - 1_000_000, strike.toNanos())
                         .filter(line -> strike.hits(line.node(), "power"))
-                        .map(line ->
-                                SAME_LENGTH.matcher(line.undone().orElseThrow()).replaceAll("")
-                                        + " on "
-                                        + line.node())
+                        .map(line -> line.undone().orElseThrow().inWords() + " on " + line.node())
                         .collect(Collectors.joining("; "));
         return losses.isEmpty()
                 ? ""
@@ -91,7 +83,7 @@ record PowerFailures(ReportedRun run) {
                 .map(RecordedDisks.DiskCall::file)
                 .distinct()
                 .filter(file ->
-                        loss.text().contains(" " + file + " (")
+                        loss.undone().orElseThrow().hits(file)
                                 && calls.stream().noneMatch(call -> call.syncs(file)))
                 .findFirst()
                 .map(file ->

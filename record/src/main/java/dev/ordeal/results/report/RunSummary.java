@@ -236,7 +236,7 @@ public record RunSummary(
         Map<String, Long> effective = new TreeMap<>();
         for (Timeline.Strike strike : timeline.strikes()) {
             if (Boolean.TRUE.equals(strike.effective())) {
-                effective.merge(strike.fault().split("[ :]", 2)[0], 1L, Long::sum);
+                effective.merge(strike.kind(), 1L, Long::sum);
             }
         }
         return new Measured(

@@ -2,12 +2,14 @@ package dev.ordeal.results.report;
 
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.results.record.LegacyText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,8 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +32,10 @@ record Timeline(
     private static final int MAX_LINKS = 4;
 
     private static final int MAX_PROBES = 8;
-    private static final Pattern TRIGGER =
-            Pattern.compile("\\b(soon after|after|before) (disk call \\d+ since )?\".*");
 
     /// One planned fault, from the moment it was in force until it was lifted.
     ///
+    /// @param trigger the event for which it waited, such as `after "fsync wal"`; empty if it came at a time
     /// @param toNanos the end of the history if it was never lifted
     /// @param where in words: which links were cut, which nodes were killed
     /// @param effective the result of the probe; null if there was none
@@ -45,6 +44,9 @@ record Timeline(
     record Strike(
             int id,
             String fault,
+            @JsonIgnore String kind,
+            @JsonIgnore String variant,
+            @JsonIgnore String trigger,
             @JsonProperty("from") long fromNanos,
             @JsonProperty("to") long toNanos,
             List<String> nodes,
@@ -52,18 +54,13 @@ record Timeline(
             @Nullable Boolean effective,
             List<String> evidence,
             @Nullable String skipped) {
-        boolean hits(String node, String kind) {
-            return skipped == null && nodes.contains(node) && fault.startsWith(kind);
+        boolean hits(String node, String kindOfFault) {
+            return skipped == null && nodes.contains(node) && kind.equals(kindOfFault);
         }
 
-        String kind() {
-            return fault.split("[ :]", 2)[0];
-        }
-
-        /// The event for which it waited, such as `after "fsync wal"`; empty if it came at a time.
-        String trigger() {
-            Matcher trigger = TRIGGER.matcher(fault);
-            return trigger.find() ? trigger.group() : "";
+        /// @param variantOfFault without a service
+        boolean hits(String node, String kindOfFault, String variantOfFault) {
+            return hits(node, kindOfFault) && variant.startsWith(variantOfFault);
         }
 
         /// How it ended the processes of its nodes; empty if it did not.
@@ -76,7 +73,7 @@ record Timeline(
         }
 
         private String ending(String was) {
-            return switch (kind()) {
+            return switch (kind) {
                 case "power" -> "lost power";
                 case "kill" -> was + " killed";
                 case "stop" -> was + " told to stop";
@@ -142,7 +139,8 @@ record Timeline(
         }
         spans.removeIf(phase -> phase.name().equals(RunPhase.END.toString()));
         List<Strike> struck = new ArrayList<>();
-        strikes.forEach((fault, events) -> struck.add(strike(fault, events, end)));
+        strikes.forEach(
+                (fault, events) -> struck.add(strike(LegacyText.completed(fault), events, end)));
         // A late strike may follow later ones.
         struck.sort(Comparator.comparingLong(Strike::fromNanos));
         return new Timeline(
@@ -223,6 +221,9 @@ record Timeline(
         return new Strike(
                 fault.id(),
                 fault.fault(),
+                fault.kind(),
+                fault.variant(),
+                fault.trigger(),
                 from,
                 Math.max(from, to),
                 List.copyOf(nodes),

@@ -2,6 +2,7 @@ package dev.ordeal.virtual.agent;
 
 import dev.ordeal.virtual.world.Disk;
 import dev.ordeal.virtual.world.Node;
+import dev.ordeal.virtual.world.UndoneChanges;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.MalformedURLException;
@@ -211,14 +212,12 @@ public final class VirtualNode extends Node implements Executor {
     }
 
     /// The machine of this process, which has ended, lost its power.
-    ///
-    /// @return what was lost, in words; empty if nothing was
-    public String losePower() {
+    public UndoneChanges losePower() {
         return files.ask(Disk::losePower);
     }
 
     /// The same with a given share of what was not safe and has reached the disk all the same, from 0 to 1.
-    public String losePower(double kept) {
+    public UndoneChanges losePower(double kept) {
         return files.ask(each -> each.losePower(kept));
     }
 }

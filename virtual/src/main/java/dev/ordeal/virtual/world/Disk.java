@@ -204,22 +204,21 @@ public final class Disk {
 
     /// What the machine finds when it starts again after a loss of power. Its processes have ended before. Half of the losses undo everything
     /// that was not safe; the others leave a part of it, whose last write can be torn.
-    ///
-    /// @return what was lost, in words; empty if nothing was
-    public String losePower() {
+    public UndoneChanges losePower() {
         return losePower(random.nextBoolean() ? 0 : random.nextDouble());
     }
 
     /// The same with a given share.
     ///
     /// @param kept how much of what was not safe has reached the disk all the same, from 0 to 1
-    public String losePower(double kept) {
+    public UndoneChanges losePower(double kept) {
         crashPoint.over();
         if (hearsOfRuns) {
             beforeTurn();
         }
         Map<Path, Long> sizes = new TreeMap<>();
-        List<String> lost = new ArrayList<>();
+        List<UndoneChanges.File> undone = new ArrayList<>();
+        int[] changedNames = {0};
         work(() -> {
             shared.beforePowerFailure(this);
             names.writePart(nanos.getAsLong(), kept, random);
@@ -233,17 +232,16 @@ public final class Disk {
             }
             files.values().removeIf(file -> file.disks.contains(this));
             emptyMemory();
-            int undone = names.undo(kept);
+            changedNames[0] = names.undo(kept);
             // Without its name, nothing of a file is left.
             sizes.forEach((path, size) ->
-                    lost.add(
-                            "%s (%s of its %s bytes are left)"
-                                    .formatted(path.getFileName(), path.toFile().length(), size)));
-            if (undone > 0) {
-                lost.add("changed names: " + undone);
-            }
+                    undone.add(
+                            new UndoneChanges.File(
+                                    String.valueOf(path.getFileName()),
+                                    size,
+                                    path.toFile().length())));
         });
-        return String.join(", ", lost);
+        return new UndoneChanges(undone, changedNames[0]);
     }
 
     private void emptyMemory() throws IOException {

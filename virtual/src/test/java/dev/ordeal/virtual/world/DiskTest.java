@@ -60,7 +60,7 @@ final class DiskTest {
         append(log, "safe");
         disk.fsync(opened(log));
         append(log, " lost");
-        assertThat(disk.losePower(0)).isEqualTo("log (4 of its 9 bytes are left)");
+        assertThat(disk.losePower(0).inWords()).isEqualTo("log (4 of its 9 bytes are left)");
         assertThat(log).hasContent("safe");
     }
 
@@ -187,7 +187,7 @@ final class DiskTest {
         append(folder.resolve("second"), "safe");
         disk.fsync(opened(folder.resolve("second")));
         append(folder.resolve("third"), "lost");
-        assertThat(disk.losePower(0)).endsWith("changed names: 1");
+        assertThat(disk.losePower(0).changedNames()).isOne();
         assertThat(folder.resolve("first")).isEmptyFile();
         assertThat(folder.resolve("second")).hasContent("safe");
         assertThat(folder.resolve("third")).doesNotExist();
@@ -265,7 +265,7 @@ final class DiskTest {
         append(notes, "for you");
         disk.failing(true);
         disk.checkWrite(opened(notes), 100);
-        assertThat(disk.losePower(0)).isEmpty();
+        assertThat(disk.losePower(0).inWords()).isEmpty();
         assertThat(notes).hasContent("for you");
     }
 }

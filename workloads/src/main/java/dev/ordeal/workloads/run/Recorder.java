@@ -14,6 +14,7 @@ import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.cluster.Breach;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import java.util.Collection;
@@ -159,8 +160,13 @@ final class Recorder {
     }
 
     private static NemesisEvent.FaultRef fault(Strike strike) {
-        String when = strike.trigger() == null ? "" : " " + strike.trigger().text();
+        Fault fault = strike.fault();
+        String trigger = strike.trigger() == null ? "" : strike.trigger().text();
         return new NemesisEvent.FaultRef(
-                strike.id(), strike.fault().kind(), strike.fault().text() + when);
+                strike.id(),
+                fault.kind(),
+                trigger.isEmpty() ? fault.text() : fault.text() + " " + trigger,
+                fault.variant(),
+                trigger);
     }
 }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeSet;
 
 /// Adds to evidence the [lines of the nodes' logs that are about it][RelevantLogLines]. Simulated nodes log their messages, and show which
 /// came last. It changes no verdict.
@@ -35,8 +36,8 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
     /// Further pieces of evidence of a check are left as they are.
     private static final int MAX_EVIDENCE = 5;
 
-    /// How the line begins that a node in virtual time gets into its log.
-    private static final String LOSS_OF_POWER = "the power failed";
+    /// So many lines of a log are searched for the start that failed.
+    private static final int LINES_SINCE_START = 200;
 
     /// A line is noticed this long after it was written.
     private static final long LATE_NANOS = 100_000_000L;
@@ -82,12 +83,20 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
 
     /// What a loss of power took from a node just before the start that failed. The evidence quotes only the log since that start.
     private Optional<NodeFact> lossOfPowerBefore(NodeFailed failed) {
-        List<NodeFact> lines =
-                lastLines(List.of(failed.node()), Integer.MAX_VALUE, failed.timeNanos());
-        List<String> texts = lines.stream().map(NodeFact::what).toList();
+        List<RecordedLogs.Line> lines =
+                new RecordedLogs(directory, originNanos)
+                                .nearest(
+                                        new TreeSet<>(List.of(failed.timeNanos())),
+                                        LINES_SINCE_START)
+                                .lines()
+                                .stream()
+                                .filter(line -> line.node().equals(failed.node()))
+                                .filter(line -> line.atNanos() <= failed.timeNanos() + LATE_NANOS)
+                                .toList();
+        List<String> texts = lines.stream().map(line -> line.text().replace("\t", "    ")).toList();
         int start = failed.log().isEmpty() ? -1 : texts.lastIndexOf(failed.log().getFirst());
-        return start > 0 && texts.get(start - 1).startsWith(LOSS_OF_POWER)
-                ? Optional.of(lines.get(start - 1))
+        return start > 0 && lines.get(start - 1).powerLoss() != null
+                ? Optional.of(NodeFact.logLine(failed.node(), texts.get(start - 1)))
                 : Optional.empty();
     }
 

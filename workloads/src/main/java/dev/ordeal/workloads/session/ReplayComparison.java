@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.history.NemesisCodec;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -45,7 +47,9 @@ public record ReplayComparison(RunDirectory recorded, RunDirectory replayed) {
                 }
                 JsonNode event = event(was);
                 String process = event.path("process").asText();
-                if (!Objects.equals(was, is)) {
+                if (!Objects.equals(was, is)
+                        && (event.isMissingNode()
+                                || !event.equals(withoutNewerKeys(event(is), event)))) {
                     return Optional.of(
                             "the replay is not the recorded run: it differs from operation %s on"
                                     .formatted(openByProcess.getOrDefault(process, invoked)));
@@ -59,6 +63,17 @@ public record ReplayComparison(RunDirectory recorded, RunDirectory replayed) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// The replayed event as the release of the recorded one would have written it.
+    private static JsonNode withoutNewerKeys(JsonNode replayed, JsonNode recorded) {
+        if (replayed.path("process").asText().equals("nemesis")
+                && replayed.path("value") instanceof ObjectNode value) {
+            NemesisCodec.NEWER_KEYS.stream()
+                    .filter(key -> !recorded.path("value").has(key))
+                    .forEach(value::remove);
+        }
+        return replayed;
     }
 
     private static JsonNode event(@Nullable String line) {

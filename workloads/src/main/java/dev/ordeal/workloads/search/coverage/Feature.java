@@ -46,8 +46,8 @@ public record Feature(Kind kind, String subject, String previous) implements Ser
     }
 
     /// The feature of a fault's kind. Each chore has its own.
-    public static Feature ofFault(String text) {
-        return Kind.FAULT.of(text.startsWith("chore ") ? text : text.split(" ", 2)[0]);
+    public static Feature ofFault(String kind, String variant) {
+        return Kind.FAULT.of(kind.equals("chore") ? kind + " " + variant : kind);
     }
 
     /// The kind of the event during the load that completes this feature.

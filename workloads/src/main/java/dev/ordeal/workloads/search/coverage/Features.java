@@ -48,7 +48,10 @@ public final class Features {
         seen.addPairs(outcome.trace().events(), Event::isOfDisk);
         history.nemesis(NemesisEvent.FaultProbed.class)
                 .filter(NemesisEvent.FaultProbed::effective)
-                .forEach(probe -> seen.add(Feature.ofFault(probe.fault().fault()), NO_TIME));
+                .forEach(probe ->
+                        seen.add(
+                                Feature.ofFault(probe.fault().kind(), probe.fault().variant()),
+                                NO_TIME));
         if (history.nemesis(NemesisEvent.LeaderSeen.class)
                         .map(NemesisEvent.LeaderSeen::leader)
                         .filter(Objects::nonNull)

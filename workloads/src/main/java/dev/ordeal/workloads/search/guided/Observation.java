@@ -139,7 +139,9 @@ record Observation(
                 // The last tenth may lie between the end of the fault and its line in the history.
                 if (answered - from < (lifted.timeNanos() - from) / 10 * 9) {
                     outages.add(answered - from);
-                    hitsLeader = lifted.fault().fault().endsWith(" leader");
+                    hitsLeader =
+                            lifted.fault().variant().equals("leader")
+                                    && lifted.fault().trigger().isEmpty();
                 }
             }
         }

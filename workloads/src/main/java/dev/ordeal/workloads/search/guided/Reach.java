@@ -39,7 +39,7 @@ public record Reach(
                 space.around() == null
                         ? space.faults(space.base().nodes())
                         : space.around().spec().faults()) {
-            Feature effect = Feature.ofFault(fault.text());
+            Feature effect = Feature.ofFault(fault.kind(), fault.variant());
             faults.put(effect.subject(), seen.contains(effect));
         }
         SortedMap<String, Boolean> expected = new TreeMap<>();

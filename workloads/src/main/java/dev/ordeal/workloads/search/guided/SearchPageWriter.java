@@ -112,7 +112,10 @@ final class SearchPageWriter {
                     for (String node : nodes.isEmpty() ? Set.of(EVERYWHERE) : nodes) {
                         struck.computeIfAbsent(node, name -> new TreeMap<>())
                                 .put(
-                                        Feature.ofFault(strike.fault().fault()).subject(),
+                                        Feature.ofFault(
+                                                        strike.fault().kind(),
+                                                        strike.fault().variant())
+                                                .subject(),
                                         SearchPage.Count.ofTry(true, isViolated));
                     }
                 });
