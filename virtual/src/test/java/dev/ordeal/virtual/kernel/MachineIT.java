@@ -197,7 +197,7 @@ final class MachineIT {
                 """;
         assertThat(run(script, 1))
                 .containsExactly(
-                        "/ /proc /tmp /dev/shm",
+                        "/ /proc /dev /sys /tmp /var/tmp /dev/shm /tmp/own",
                         "0::/",
                         "no groups",
                         "1",

@@ -167,6 +167,30 @@ final class RootFsIT {
         assertThat(lines).containsExactly(inode + " 7 1", inode + " 7 2");
     }
 
+    /// MariaDB does not sync a log that is on the device of `/dev/shm`.
+    @Test
+    void eachMountHasItsOwnDeviceAndIsAMountPoint() throws Exception {
+        mounts.add(new Mount(Files.createDirectory(folder.resolve("logs")), "/data/my logs", true));
+        String script =
+                """
+                touch /data/file
+                stat -c %d / /app/main /data /data/file '/data/my logs' /dev/shm /proc | uniq | wc -l
+                for d in /app /data '/data/my logs'; do mountpoint -q "$d" && echo "$d"; done
+                df --output=target,fstype /data/file /dev/shm /app | tail -3 | xargs
+                stat -f -c %T /dev/shm
+                python3 -Bc 'import os; print(os.path.ismount("/data"), os.path.ismount("/app"))'
+                """;
+
+        assertThat(run(script))
+                .containsExactly(
+                        "5",
+                        "/data",
+                        "/data/my logs",
+                        "/data ext4 /dev/shm tmpfs / ext4",
+                        "tmpfs",
+                        "True False");
+    }
+
     /// The heartbeat of gunicorn's workers.
     @ParameterizedTest
     @ValueSource(strings = {"fchmod(fd, 1)", "fchown(fd, 7, 7)"})

@@ -25,6 +25,7 @@ import dev.ordeal.virtual.kernel.host.Scratch;
 import dev.ordeal.virtual.kernel.process.Inodes;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
+import dev.ordeal.virtual.kernel.process.MountTable;
 import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.RootFs;
 import java.nio.ByteBuffer;
@@ -88,7 +89,8 @@ final class FileView {
         Inode real = new Inode(status.getLong(Stat.ST_DEV), status.getLong(Stat.ST_INO));
         Inode inode = inodes.of(process.program.paths, origin.path, real);
         Times at = times(inode, origin, mtime(process, origin, nanos(status, Stat.ST_MTIM)));
-        status.putLong(Stat.ST_DEV, 1).putLong(Stat.ST_INO, number(inode, origin));
+        status.putLong(Stat.ST_DEV, process.program.paths.mountTable.of(origin.path).device());
+        status.putLong(Stat.ST_INO, number(inode, origin));
         if (origin.isSimulated || isInImage(process)) {
             int mode = status.getInt(Stat.ST_MODE);
             status.putInt(Stat.ST_NLINK, links(inode, origin, mode, status.getInt(Stat.ST_NLINK)));
@@ -121,8 +123,9 @@ final class FileView {
         ByteBuffer status = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         Inode inode = inodes.of(process.program.paths, origin.path, HostFiles.inode(file));
         Times at = times(inode, origin, mtime(process, origin, nanos(status, Statx.STX_MTIME)));
-        status.putLong(Statx.STX_INO, number(inode, origin)).putLong(Statx.STX_MNT_ID, 1);
-        status.putInt(Statx.STX_DEV_MAJOR, 0).putInt(Statx.STX_DEV_MINOR, 1);
+        MountTable.Entry mount = process.program.paths.mountTable.of(origin.path);
+        status.putLong(Statx.STX_INO, number(inode, origin)).putLong(Statx.STX_MNT_ID, mount.id());
+        status.putInt(Statx.STX_DEV_MAJOR, 0).putInt(Statx.STX_DEV_MINOR, mount.minor());
         if (origin.isSimulated || isInImage(process)) {
             int mode = status.getShort(Statx.STX_MODE);
             status.putInt(

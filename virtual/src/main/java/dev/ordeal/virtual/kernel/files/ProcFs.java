@@ -52,23 +52,6 @@ public final class ProcFs {
     private static final Pattern OF_PROCESS =
             Pattern.compile("/proc/(self|thread-self|\\d+)((?:/task/\\d+)?)/(\\w+)");
 
-    /// All files seem to be on one device, so programs take the root for the place of their directory, and must find it writable.
-    private static final String MOUNTS =
-            """
-            /dev/root / ext4 rw,relatime 0 0
-            proc /proc proc rw,nosuid,nodev,noexec,relatime 0 0
-            /dev/root /tmp ext4 rw,relatime 0 0
-            tmpfs /dev/shm tmpfs rw,relatime 0 0
-            """;
-
-    private static final String MOUNT_INFO =
-            """
-            1 1 0:1 / / rw,relatime - ext4 /dev/root rw
-            2 1 0:2 / /proc rw,nosuid,nodev,noexec,relatime - proc proc rw
-            3 1 0:1 /tmp /tmp rw,relatime - ext4 /dev/root rw
-            4 1 0:3 / /dev/shm rw,relatime - tmpfs tmpfs rw
-            """;
-
     /// Counted from 1, as `man proc_pid_stat` does: faults, times of work, the start, the processor, and waits for the disk.
     private static final int[] COUNTERS_OF_STAT = {10, 11, 12, 13, 14, 15, 16, 17, 22, 39, 42};
 
@@ -102,7 +85,7 @@ public final class ProcFs {
         }
         long up = reader.program.time(CLOCK_MONOTONIC);
         return switch (path) {
-            case "/proc/mounts", "/etc/mtab" -> MOUNTS;
+            case "/proc/mounts", "/etc/mtab" -> inUtf8(reader.program.paths.mountTable.mounts());
             case "/proc/net/if_inet6", "/proc/self/net/if_inet6" -> addresses(reader);
             case "/proc/sys/fs/file-nr" -> "1024\t0\t1048576\n";
             case "/proc/uptime" -> String.format(Locale.ROOT, "%1$.2f %1$.2f\n", up / 1e9);
@@ -117,6 +100,11 @@ public final class ProcFs {
             case "/proc/sys/kernel/random/boot_id" -> uuid(reader.program.name);
             default -> EMPTY.matcher(path).matches() ? "" : ofProcess(reader, path);
         };
+    }
+
+    /// A character of these texts stands for a byte.
+    private static String inUtf8(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
     /// The kernel draws their order for each network.
@@ -172,8 +160,8 @@ public final class ProcFs {
         return switch (name) {
             case "cmdline" ->
                     isLauncher(reader, Integer.parseInt(number.toString())) ? "init\0" : null;
-            case "mounts" -> MOUNTS;
-            case "mountinfo" -> MOUNT_INFO;
+            case "mounts" -> inUtf8(reader.program.paths.mountTable.mounts());
+            case "mountinfo" -> inUtf8(reader.program.paths.mountTable.mountinfo());
             case "cgroup" -> "0::/\n";
             case "smaps" -> smaps(Linux.text(real.replaceFirst("smaps$", "maps")));
             case "smaps_rollup", "sched" -> "";

@@ -9,6 +9,7 @@ import static dev.ordeal.virtual.kernel.abi.Fcntl.AT_SYMLINK_NOFOLLOW;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.NAME_MAX;
 import static dev.ordeal.virtual.kernel.abi.Fcntl.O_PATH;
 import static dev.ordeal.virtual.kernel.abi.Mount.EXT4_SUPER_MAGIC;
+import static dev.ordeal.virtual.kernel.abi.Mount.TMPFS_MAGIC;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
@@ -20,6 +21,7 @@ import dev.ordeal.virtual.kernel.fd.Terminal;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
+import dev.ordeal.virtual.kernel.process.MountTable;
 import dev.ordeal.virtual.kernel.process.Paths;
 import dev.ordeal.virtual.kernel.process.Program;
 import dev.ordeal.virtual.kernel.sockets.Socket;
@@ -165,9 +167,11 @@ public final class StatCalls {
         if (!path.startsWith("/") || Paths.isKernels(path)) {
             return BY_KERNEL;
         }
+        MountTable.Entry mount = program.paths.mountTable.of(path);
         long free = program.disk.isFull() ? 0 : FREE_BYTES / BLOCK_BYTES;
         ByteBuffer statfs = ByteBuffer.allocate(Statfs.SIZE).order(ByteOrder.LITTLE_ENDIAN);
-        statfs.putLong(Statfs.F_TYPE, EXT4_SUPER_MAGIC).putLong(Statfs.F_FSID, 1);
+        statfs.putLong(Statfs.F_TYPE, mount.isTmpfs() ? TMPFS_MAGIC : EXT4_SUPER_MAGIC);
+        statfs.putLong(Statfs.F_FSID, mount.minor());
         statfs.putLong(Statfs.F_BSIZE, BLOCK_BYTES).putLong(Statfs.F_FRSIZE, BLOCK_BYTES);
         statfs.putLong(Statfs.F_BLOCKS, BLOCKS).putLong(Statfs.F_NAMELEN, NAME_MAX);
         statfs.putLong(Statfs.F_BFREE, free).putLong(Statfs.F_BAVAIL, free);

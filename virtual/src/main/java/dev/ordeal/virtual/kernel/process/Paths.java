@@ -64,6 +64,8 @@ public final class Paths {
     /// Null: the program has the real file system.
     public final @Nullable RootFs image;
 
+    public final MountTable mountTable;
+
     private final Path machine;
 
     /// That of the image, with an empty target.
@@ -112,6 +114,15 @@ public final class Paths {
                     .forEach(withRealTimes::add);
         }
         mounts.add(new Mount(directory, view.toString(), true));
+        mountTable =
+                new MountTable(
+                        root != null && root.isWritable(),
+                        mounts.stream().filter(this::isListed).toList());
+    }
+
+    /// Without an image, what is mounted read-only depends on where the host keeps programs, and must not show.
+    private boolean isListed(Mount mount) {
+        return !isKernels(mount.target()) && (image != null || mount.isWritable());
     }
 
     /// The directories that the machine shows, as the launcher takes them.
