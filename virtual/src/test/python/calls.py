@@ -360,6 +360,12 @@ def machine():
     check("prlimit64", 0, 7, longs(400, 600), out, show=limit)
     check("getrlimit", 7, out, show=limit)
     check("dup3", new("file"), 400)
+    check("getrlimit", 16, out)
+    check("prlimit64", 1 << 22, 7, 0, out)
+    check("setrlimit", 1, longs(12, -1), show=lambda _: (syscall("pwrite64", new("file"), b"abc", 3, 10), syscall("ftruncate", new("file"), 13)))
+    check("mlock", out, 1)
+    check("mlock2", out, 1)
+    check("mlockall", 2)
     check("mount", b"none", b"missing", b"tmpfs")
 
 

@@ -8,6 +8,7 @@ import dev.ordeal.virtual.kernel.SysFs;
 import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.process.ContainerOptions;
 import dev.ordeal.virtual.kernel.process.Credentials;
+import dev.ordeal.virtual.kernel.process.Rlimit;
 import dev.ordeal.virtual.kernel.process.RootFs;
 import dev.ordeal.virtual.world.Equipment;
 import dev.ordeal.virtual.world.Host;
@@ -15,8 +16,10 @@ import dev.ordeal.virtual.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -120,8 +123,16 @@ final class Machine {
 
     /// What it starts from now on is the entry point of a container.
     Machine startsEntryPoint(EntryPoint entryPoint) {
+        Map<Rlimit, Rlimit.Limit> ulimits = new EnumMap<>(Rlimit.class);
+        entryPoint
+                .ulimits()
+                .forEach((resource, limit) ->
+                        ulimits.put(
+                                Rlimit.valueOf(resource.toUpperCase(Locale.ROOT)),
+                                new Rlimit.Limit(limit.soft(), limit.hard())));
         container =
-                new ContainerOptions(entryPoint.init(), entryPoint.stdinOpen(), entryPoint.tty());
+                new ContainerOptions(
+                        entryPoint.init(), entryPoint.stdinOpen(), entryPoint.tty(), ulimits);
         return this;
     }
 

@@ -52,6 +52,7 @@ public final class ComposeService {
                     "stop_grace_period",
                     "stdin_open",
                     "tty",
+                    "ulimits",
                     "networks",
                     "network_mode",
                     "restart");

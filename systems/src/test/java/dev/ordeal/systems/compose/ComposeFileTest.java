@@ -101,6 +101,35 @@ final class ComposeFileTest {
     }
 
     @Test
+    void aUlimitIsOneNumberOrTwo() throws IOException {
+        ComposeFile file =
+                read(
+                        "services: {web: {image: app, ulimits: {memlock: -1, nofile: {soft: 9, hard: '65536'}}}}");
+
+        assertThat(image(file, "web").entryPoint().ulimits())
+                .isEqualTo(
+                        Map.of(
+                                "memlock",
+                                new EntryPoint.Ulimit(-1, -1),
+                                "nofile",
+                                new EntryPoint.Ulimit(9, 65_536)));
+        assertThat(file.notHonoured()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "files: 5 | must be one of as, core",
+                "nofile: many | must be a number",
+                "nofile: {soft: -1, hard: 5} | must not be above"
+            })
+    void aWrongUlimitIsAProblem(String ulimit, String problem) {
+        assertThatThrownBy(() -> read("services: {web: {image: app, ulimits: {" + ulimit + "}}}"))
+                .hasMessageContaining(problem);
+    }
+
+    @Test
     void anUnknownStopSignalIsAProblem() {
         assertThatThrownBy(() -> read("services: {web: {image: app, stop_signal: SIGEND}}"))
                 .hasMessageContaining("stop_signal: this must be a signal");

@@ -217,9 +217,9 @@ final class SystemCallTable {
             case MKDIRAT -> simulated(NameCalls.class, Cost.DISK);
             case MKNOD -> simulated(NameCalls.class, Cost.DISK);
             case MKNODAT -> simulated(NameCalls.class, Cost.DISK);
-            case MLOCK -> notIntercepted();
-            case MLOCK2 -> notIntercepted();
-            case MLOCKALL -> passed();
+            case MLOCK -> simulated(LimitCalls.class, Cost.NO_STEP).note("always succeeds");
+            case MLOCK2 -> simulated(LimitCalls.class, Cost.NO_STEP).note("always succeeds");
+            case MLOCKALL -> simulated(LimitCalls.class).note("always succeeds");
             case MMAP ->
                     simulated(MemoryCalls.class)
                             .note("intercepted only for files that are shared or executable");
@@ -282,9 +282,7 @@ final class SystemCallTable {
             case PREADV -> simulated(IoCalls.class);
             case PREADV2 -> simulated(IoCalls.class);
             case PRLIMIT64 ->
-                    simulated(LimitCalls.class, Cost.NO_STEP)
-                            .note(
-                                    "`RLIMIT_NOFILE` can be raised to 1,048,576; the host's hard limit still holds");
+                    simulated(LimitCalls.class, Cost.NO_STEP).note("some limits are only reported");
             case PROCESS_MADVISE -> passed();
             case PROCESS_MRELEASE -> refused(ENOSYS);
             case PROCESS_VM_READV -> refused(ENOSYS);
@@ -364,9 +362,7 @@ final class SystemCallTable {
             case SETRESUID -> passed().pretendedBy(CredentialCalls.class);
             case SETREUID -> passed().pretendedBy(CredentialCalls.class);
             case SETRLIMIT ->
-                    simulated(LimitCalls.class, Cost.NO_STEP)
-                            .note(
-                                    "`RLIMIT_NOFILE` can be raised to 1,048,576; the host's hard limit still holds");
+                    simulated(LimitCalls.class, Cost.NO_STEP).note("some limits are only reported");
             case SETSID -> passed();
             case SETSOCKOPT ->
                     simulated(SocketCalls.class).note("the log names options that are ignored");

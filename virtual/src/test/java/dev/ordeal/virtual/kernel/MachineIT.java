@@ -3,6 +3,9 @@ package dev.ordeal.virtual.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.virtual.kernel.abi.Architecture;
+import dev.ordeal.virtual.kernel.process.ContainerOptions;
+import dev.ordeal.virtual.kernel.process.Rlimit;
+import dev.ordeal.virtual.kernel.process.Rlimit.Limit;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetAddress;
@@ -12,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -299,6 +303,22 @@ final class MachineIT {
                                 1))
                 .containsExactly(
                         "1024", "1048576", "8192", "0", "Max open files 500000 500000 files");
+    }
+
+    @Test
+    void aContainerAndItsCommandsStartWithItsUlimits() throws IOException, InterruptedException {
+        SimulatedMachines machines = new SimulatedMachines(folder, 1);
+        Map<Rlimit, Limit> ulimits =
+                Map.of(Rlimit.NOFILE, new Limit(8, 16), Rlimit.NPROC, new Limit(5, 5));
+        String script =
+                "echo $(ulimit -n) $(ulimit -Hn) $(ulimit -u) $(ulimit -l); exec 2>/dev/null; ulimit -n 17 || true 8</dev/null || echo full";
+        machines.container = new ContainerOptions(false, false, false, ulimits);
+        LinuxProgram container = machines.start("one", List.of("/bin/sleep", "9"));
+        machines.container = null;
+
+        machines.run(container, machines.start("one", List.of("/bin/bash", "-c", script)));
+
+        assertThat(machines.printed).containsExactly("8 16 5 unlimited", "full");
     }
 
     @Test

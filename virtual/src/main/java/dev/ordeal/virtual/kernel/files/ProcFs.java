@@ -7,6 +7,7 @@ import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.process.Credentials;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
+import dev.ordeal.virtual.kernel.process.Rlimit;
 import dev.ordeal.virtual.kernel.sockets.ProcNet;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -169,10 +170,7 @@ public final class ProcFs {
             case "io" -> Linux.text(real).replaceAll("\\d+", "0");
             case "stat" -> stat(Linux.text(real));
             case "statm" -> Linux.text(real).replaceFirst(" \\d+ \\d+ ", " " + PAGES + " 0 ");
-            case "limits" ->
-                    limits(
-                            reader.program.processes().withPid(Integer.parseInt(number.toString())),
-                            Linux.text(real));
+            case "limits" -> limits(reader, Integer.parseInt(number.toString()));
             case "status" ->
                     withIds(
                             reader.program.processes().withPid(Integer.parseInt(number.toString())),
@@ -245,13 +243,8 @@ public final class ProcFs {
         return "\t%1$s\t%2$s\t%3$s\t%2$s".formatted(ids.real(), ids.effective(), ids.saved());
     }
 
-    private static String limits(@Nullable LinuxProcess process, String real) {
-        return process == null
-                ? real
-                : real.replaceFirst(
-                        "(Max open files +).*",
-                        "$1"
-                                + "%-21s%-21sfiles     "
-                                        .formatted(process.nofile.soft(), process.nofile.hard()));
+    private static String limits(LinuxProcess reader, int pid) {
+        LinuxProcess process = reader.program.processes().withPid(pid);
+        return Rlimit.table((process == null ? reader : process).limits);
     }
 }

@@ -287,12 +287,13 @@ public final class Linux {
     }
 
     /// Sets the soft limit, as far as the hard one allows.
-    public static boolean setRlimitNofile(int process, long soft) {
-        if (call(SystemCall.PRLIMIT64, process, RLIMIT_NOFILE, 0, SMALL.address) < 0) {
+    public static boolean setSoftLimit(int process, int resource, long soft) {
+        if (call(SystemCall.PRLIMIT64, process, resource, 0, SMALL.address) < 0) {
             return false;
         }
-        SMALL.putLong(0, Math.min(soft, SMALL.getLong(Long.BYTES)));
-        return call(SystemCall.PRLIMIT64, process, RLIMIT_NOFILE, SMALL.address, 0) == 0;
+        long hard = SMALL.getLong(Long.BYTES);
+        SMALL.putLong(0, Long.compareUnsigned(soft, hard) < 0 ? soft : hard);
+        return call(SystemCall.PRLIMIT64, process, resource, SMALL.address, 0) == 0;
     }
 
     /// A copy of another process's descriptor; negative if it has none.

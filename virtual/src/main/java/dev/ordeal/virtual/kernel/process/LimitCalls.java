@@ -2,20 +2,17 @@ package dev.ordeal.virtual.kernel.process;
 
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
-import static dev.ordeal.virtual.kernel.abi.Resource.RLIMIT_NOFILE;
-import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+import static dev.ordeal.virtual.kernel.abi.Errno.ESRCH;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
 
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.host.Linux;
+import dev.ordeal.virtual.kernel.process.Rlimit.Limit;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/// Resource limits. That of open files is pretended, because few real machines allow a million, and programs act on the number.
+/// [Resource limits][Rlimit]. A process sees those of its simulated machine, and really has them as far as the host's hard limits allow.
 public final class LimitCalls {
-    /// A `struct rlimit`.
-    public record Limit(long soft, long hard) {}
-
-    static final Limit NOFILE = new Limit(1024, 1 << 20);
-
     public Result getrlimit(LinuxThread thread, int resource, long rlim) {
         return prlimit64(thread, 0, resource, 0, rlim);
     }
@@ -26,31 +23,64 @@ public final class LimitCalls {
 
     public Result prlimit64(
             LinuxThread thread, int pid, int resource, long newLimit, long oldLimit) {
-        LinuxProcess process =
-                pid == 0 ? thread.process : thread.process.program.processes().withPid(pid);
-        if (resource != RLIMIT_NOFILE || process == null) {
-            return BY_KERNEL;
+        LinuxProcess process = pid == 0 ? thread.process : find(thread.process.program, pid);
+        if (process == null) {
+            return ESRCH;
         }
-        Limit old = process.nofile;
+        if (resource < 0 || resource >= Rlimit.values().length) {
+            return EINVAL;
+        }
+        Rlimit which = Rlimit.values()[resource];
+        Limit old = Objects.requireNonNull(process.limits.get(which));
         if (newLimit != 0) {
             Limit wanted =
                     new Limit(
                             thread.memory().i64(newLimit),
                             thread.memory().i64(newLimit + Long.BYTES));
-            if (Long.compareUnsigned(wanted.soft, wanted.hard) > 0) {
+            if (Long.compareUnsigned(wanted.soft(), wanted.hard()) > 0) {
                 return EINVAL;
             }
-            if (Long.compareUnsigned(wanted.hard, NOFILE.hard) > 0) {
+            Limit initial = Objects.requireNonNull(process.program.initialLimits().get(which));
+            if (Long.compareUnsigned(wanted.hard(), initial.hard()) > 0) {
                 return EPERM;
             }
-            if (!Linux.setRlimitNofile(process.hostPid, wanted.soft)) {
-                thread.logIgnored("RLIMIT_NOFILE after setuid, without CAP_SYS_RESOURCE");
+            if (!set(process, which, wanted)) {
+                thread.logIgnored("RLIMIT_" + which + " after setuid, without CAP_SYS_RESOURCE");
             }
-            process.nofile = wanted;
         }
         if (oldLimit != 0) {
-            thread.memory().putLongs(oldLimit, old.soft, old.hard);
+            thread.memory().putLongs(oldLimit, old.soft(), old.hard());
         }
+        return OK;
+    }
+
+    /// The number may be that of any thread.
+    private static @Nullable LinuxProcess find(Program program, int pid) {
+        return program.namespace.alive().stream()
+                .filter(process -> process.pid == pid || process.thread(pid) != null)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// Returns false if the host does not let the supervisor change the real limit.
+    static boolean set(LinuxProcess process, Rlimit resource, Limit limit) {
+        process.limits.put(resource, limit);
+        return !resource.isEnforced()
+                || Linux.setSoftLimit(process.hostPid, resource.ordinal(), limit.soft());
+    }
+
+    // A simulated machine has no swap, so its memory is as good as locked. Real locks would depend
+    // on the host's RLIMIT_MEMLOCK.
+
+    public Result mlock(LinuxThread thread) {
+        return OK;
+    }
+
+    public Result mlock2(LinuxThread thread) {
+        return OK;
+    }
+
+    public Result mlockall(LinuxThread thread) {
         return OK;
     }
 }

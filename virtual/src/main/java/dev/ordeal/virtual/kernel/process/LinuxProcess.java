@@ -10,6 +10,7 @@ import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
 import dev.ordeal.virtual.kernel.host.Ptrace;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,7 +73,7 @@ public final class LinuxProcess {
 
     public long childrensNanos;
 
-    public LimitCalls.Limit nofile = LimitCalls.NOFILE;
+    public final Map<Rlimit, Rlimit.Limit> limits = new EnumMap<>(Rlimit.class);
 
     /// Whether it has not started its program yet.
     public boolean isLauncher;

@@ -95,6 +95,8 @@ public final class Processes {
     /// The first process, with its first thread.
     LinuxThread first(int id, FdTable descriptors) {
         LinuxProcess process = new LinuxProcess(program, null, id, spaces++, descriptors);
+        program.initialLimits()
+                .forEach((resource, limit) -> LimitCalls.set(process, resource, limit));
         alive.add(process);
         return add(process, id);
     }
@@ -111,7 +113,7 @@ public final class Processes {
                         sharesDescriptors ? parent.fds : parent.fds.copy());
         child.scanned.addAll(parent.scanned);
         child.isDumpable = parent.isDumpable;
-        child.nofile = parent.nofile;
+        child.limits.putAll(parent.limits);
         parent.lastMaker = maker;
         alive.add(child);
         return child;

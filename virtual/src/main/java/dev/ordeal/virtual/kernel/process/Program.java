@@ -156,6 +156,12 @@ public abstract class Program extends Node {
         return !namespace.owner.equals(this);
     }
 
+    /// A command has those of the container that it joins.
+    Map<Rlimit, Rlimit.Limit> initialLimits() {
+        ContainerOptions options = namespace.owner.container;
+        return Rlimit.defaultsWith(options == null ? Map.of() : options.ulimits());
+    }
+
     private boolean hasTerminal() {
         return container != null && container.tty();
     }
