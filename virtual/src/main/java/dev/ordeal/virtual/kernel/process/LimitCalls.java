@@ -27,10 +27,10 @@ public final class LimitCalls {
         if (process == null) {
             return ESRCH;
         }
-        if (resource < 0 || resource >= Rlimit.values().length) {
+        Rlimit which = Rlimit.of(resource);
+        if (which == null) {
             return EINVAL;
         }
-        Rlimit which = Rlimit.values()[resource];
         Limit old = Objects.requireNonNull(process.limits.get(which));
         if (newLimit != 0) {
             Limit wanted =
@@ -66,7 +66,7 @@ public final class LimitCalls {
     static boolean set(LinuxProcess process, Rlimit resource, Limit limit) {
         process.limits.put(resource, limit);
         return !resource.isEnforced()
-                || Linux.setSoftLimit(process.hostPid, resource.ordinal(), limit.soft());
+                || Linux.setSoftLimit(process.hostPid, resource.number, limit.soft());
     }
 
     // A simulated machine has no swap, so its memory is as good as locked. Real locks would depend

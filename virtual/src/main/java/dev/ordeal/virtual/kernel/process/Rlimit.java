@@ -2,26 +2,28 @@ package dev.ordeal.virtual.kernel.process;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// The resources of getrlimit(2), in the order of their numbers. Their default limits are the same on each host, because programs act on
+/// The resources of getrlimit(2). Their default limits are the same on each host, because programs act on
 /// them.
 public enum Rlimit {
-    CPU("cpu time", "seconds", Limit.NONE),
-    FSIZE("file size", "bytes", Limit.NONE),
-    DATA("data size", "bytes", Limit.NONE),
-    STACK("stack size", "bytes", new Limit(8 << 20, Limit.INFINITY)),
-    CORE("core file size", "bytes", new Limit(0, Limit.INFINITY)),
-    RSS("resident set", "bytes", Limit.NONE),
-    NPROC("processes", "processes", Limit.NONE),
-    NOFILE("open files", "files", new Limit(1024, 1 << 20)),
-    MEMLOCK("locked memory", "bytes", Limit.NONE),
-    AS("address space", "bytes", Limit.NONE),
-    LOCKS("file locks", "locks", Limit.NONE),
-    SIGPENDING("pending signals", "signals", new Limit(4096, 4096)),
-    MSGQUEUE("msgqueue size", "bytes", new Limit(819_200, 819_200)),
-    NICE("nice priority", "", new Limit(0, 0)),
-    RTPRIO("realtime priority", "", new Limit(0, 0)),
-    RTTIME("realtime timeout", "us", Limit.NONE);
+    CPU(0, "cpu time", "seconds", Limit.NONE),
+    FSIZE(1, "file size", "bytes", Limit.NONE),
+    DATA(2, "data size", "bytes", Limit.NONE),
+    STACK(3, "stack size", "bytes", new Limit(8 << 20, Limit.INFINITY)),
+    CORE(4, "core file size", "bytes", new Limit(0, Limit.INFINITY)),
+    RSS(5, "resident set", "bytes", Limit.NONE),
+    NPROC(6, "processes", "processes", Limit.NONE),
+    NOFILE(7, "open files", "files", new Limit(1024, 1 << 20)),
+    MEMLOCK(8, "locked memory", "bytes", Limit.NONE),
+    AS(9, "address space", "bytes", Limit.NONE),
+    LOCKS(10, "file locks", "locks", Limit.NONE),
+    SIGPENDING(11, "pending signals", "signals", new Limit(4096, 4096)),
+    MSGQUEUE(12, "msgqueue size", "bytes", new Limit(819_200, 819_200)),
+    NICE(13, "nice priority", "", new Limit(0, 0)),
+    RTPRIO(14, "realtime priority", "", new Limit(0, 0)),
+    RTTIME(15, "realtime timeout", "us", Limit.NONE);
 
     /// A `struct rlimit`, whose numbers are unsigned.
     public record Limit(long soft, long hard) {
@@ -29,16 +31,22 @@ public enum Rlimit {
         static final Limit NONE = new Limit(INFINITY, INFINITY);
     }
 
+    final int number;
     private final String description;
     private final String unit;
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of two numbers.
     private final Limit byDefault;
 
-    Rlimit(String description, String unit, Limit byDefault) {
+    Rlimit(int number, String description, String unit, Limit byDefault) {
+        this.number = number;
         this.description = description;
         this.unit = unit;
         this.byDefault = byDefault;
+    }
+
+    static @Nullable Rlimit of(int number) {
+        return Stream.of(values()).filter(each -> each.number == number).findFirst().orElse(null);
     }
 
     /// The limits with which a program starts.
