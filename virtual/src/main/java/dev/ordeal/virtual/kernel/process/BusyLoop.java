@@ -44,7 +44,7 @@ final class BusyLoop {
     }
 
     final Kind kind;
-    private final byte[] place;
+    final byte[] place;
 
     /// A thread that is not back at its place by then has left the loop.
     private final int mostInstructions;
@@ -68,9 +68,7 @@ final class BusyLoop {
     }
 
     /// Looks whether a thread that ptrace has stopped goes round.
-    ///
-    /// @param mayCount whether a loop that [counts][Kind#COUNTS] is taken for one that waits
-    static @Nullable BusyLoop of(LinuxThread thread, boolean mayCount) {
+    static @Nullable BusyLoop of(LinuxThread thread) {
         Rounds states = new Rounds();
         Rounds places = new Rounds();
         byte[] now = registers(thread);
@@ -82,7 +80,7 @@ final class BusyLoop {
             }
             now = next(thread);
         }
-        boolean counts = mayCount && now != null && places.repeat();
+        boolean counts = now != null && places.repeat();
         return counts ? atItsPlace(thread, new BusyLoop(Kind.COUNTS, places)) : null;
     }
 

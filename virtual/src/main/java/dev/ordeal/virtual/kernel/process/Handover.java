@@ -166,8 +166,8 @@ final class Handover {
                 Ptrace.stoppedAtEvent()
                         && !Registers.isInCall(thread.hostTid)
                         && (watchdog.isLong() || BusyLoop.pauses(thread));
-        BusyLoop loop = isInLoop ? BusyLoop.of(thread, watchdog.mayHoldCountingLoop()) : null;
-        if (loop == null) {
+        BusyLoop loop = isInLoop ? BusyLoop.of(thread) : null;
+        if (loop == null || !watchdog.isWaitingIn(loop)) {
             Ptrace.detachWithSignal(thread.hostTid);
             return false;
         }

@@ -19,6 +19,7 @@ final class NoSyscallWatchdog {
     private static long dearestLook;
 
     private final LinuxThread thread;
+    private final CountingLoops countingLoops = new CountingLoops();
     private long workedBefore;
     private final long ownCodeBefore;
     private long worked;
@@ -62,10 +63,13 @@ final class NoSyscallWatchdog {
         return worked > suspectAt;
     }
 
-    /// Whether it has worked for longer than nearly any work takes. A loop that has outlasted many turns of the others is endless, and is
-    /// left to be killed.
-    boolean mayHoldCountingLoop() {
-        return worked > 5 * SECOND && thread.countingLoops < MOST_COUNTING_SPINS;
+    /// Whether it waits for another thread in a loop. One that counts, and has outlasted many turns of the others, is endless, and is left
+    /// to be killed.
+    boolean isWaitingIn(BusyLoop loop) {
+        return loop.kind == BusyLoop.Kind.STILL
+                || (thread.countingLoops < MOST_COUNTING_SPINS
+                        && countingLoops.isWaiting(
+                                loop.place, thread.ownCodeNanos(), thread.process.residentBytes()));
     }
 
     /// It was looked at, and does not spin.
