@@ -35,6 +35,7 @@ extern struct batch batch __attribute__((visibility("hidden")));
 
 // Of the clock; see clock-x86_64.S.
 extern long now __attribute__((visibility("hidden")));
+extern long cycles __attribute__((visibility("hidden")));
 
 static void copy(char *to, const char *from, unsigned long size) {
   __asm__ volatile("rep movsb" : "+D"(to), "+S"(from), "+c"(size) : : "memory");
@@ -42,6 +43,7 @@ static void copy(char *to, const char *from, unsigned long size) {
 
 static long listed(int number, int answer, int offer, int from) {
   batch.calls[batch.calls_made++] = (struct call){number, answer, offer, from, now += CALL_NANOS};
+  cycles += CALL_NANOS;
   batch.calls_left--;
   return answer;
 }

@@ -18,6 +18,7 @@ shared = 336
 now = 0
 turn_end = 8
 wall_ahead = 16
+cycles = 24
 
 LOOK_NANOS = 1100                       # .NET doubles its work until that has taken more than a microsecond.
 SECOND = 1000000000
@@ -94,6 +95,7 @@ look:
         cmp     [r8 + turn_end], rax
         jc      1f
         mov     [r8 + now], rax
+        add     qword ptr [r8 + cycles], LOOK_NANOS
 1:      ret
 
         .org    240

@@ -43,5 +43,11 @@ int main(void) {
   pthread_t other;
   pthread_create(&other, 0, finish_later, 0);
   while (!is_done) __asm__ volatile(PAUSE);
-  printf("counter %lu, random numbers %d\n", counter(), has_random_numbers());
+  printf("random numbers %d\n", has_random_numbers());
+  unsigned long first = counter();
+  printf("counter %lu\n", first);
+  if (first == 0) return 0;
+  while (counter() - first < 1000000) continue;
+  usleep(500000);
+  printf("%lu ms\n", (counter() - first) / 1000000);
 }

@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.virtual.kernel.abi.Architecture;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,12 +15,18 @@ final class CpuIT {
     @TempDir private Path directory;
 
     @Test
-    void theCounterStandsAndThereAreNoRandomNumbers() throws Exception {
+    void theCounterFollowsVirtualTimeAndThereAreNoRandomNumbers() throws Exception {
+        List<String> lines = run();
+
+        assertThat(lines).startsWith("random numbers 0").isEqualTo(run());
+        assertThat(lines)
+                .endsWith(Architecture.CURRENT == Architecture.ARM64 ? "counter 0" : "501 ms");
+    }
+
+    private List<String> run() throws Exception {
         SimulatedMachines machines = new SimulatedMachines(directory, 1);
-
         machines.run(machines.start("one", List.of(program())));
-
-        assertThat(machines.printed).containsExactly("counter 0, random numbers 0");
+        return machines.printed;
     }
 
     /// An emulated machine has no compiler, and gets the program by `-Dordeal.cpu`.

@@ -22,6 +22,9 @@ public final class Registers {
     public static final int NEXT_INSTRUCTION = Architecture.pick(128, 256);
     public static final int STACK_POINTER = Architecture.pick(152, 248);
 
+    /// Only on x86-64.
+    public static final int GS_BASE = 176;
+
     private static final int PSTATE = 264;
 
     /// A bit of `pstate` on arm64 that is set from the first single step on. It is no part of the program's state.

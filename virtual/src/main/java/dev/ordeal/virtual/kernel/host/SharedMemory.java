@@ -6,6 +6,9 @@ public final class SharedMemory {
     public static final int PAGE = 4096;
     public static final int SIZE = 64 << 10;
 
+    /// Where the clock has the cycle counter.
+    public static final int CYCLES = 24;
+
     /// Where `batch.c` begins in place of a system call.
     public static final int BATCH_ENTRY = PAGE;
 

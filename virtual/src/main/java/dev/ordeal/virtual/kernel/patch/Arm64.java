@@ -66,6 +66,10 @@ final class Arm64 implements InstructionSet {
         }
     }
 
+    /// The one instruction that reads the counter has no room for a load, so it reads 0.
+    @Override
+    public void showCounter(Tracee tracee, long address) {}
+
     @Override
     public void patch(Tracee tracee, MemoryMap.Region code) {
         patches.computeIfAbsent(code.content(tracee.hostPid()), content -> scan(tracee, code))

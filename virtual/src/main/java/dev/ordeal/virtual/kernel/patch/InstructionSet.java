@@ -11,7 +11,10 @@ public sealed interface InstructionSet permits X86, Arm64 {
     /// Keeps a program that has not begun from learning of the processor's random numbers.
     void hideFeatures(Tracee tracee);
 
-    /// Makes the processor's counter stand at 0 in a mapped file, and its random numbers unavailable.
+    /// Tells a program that has not begun where the simulated cycle counter is. Without it, the counter reads 0.
+    void showCounter(Tracee tracee, long address);
+
+    /// Replaces the processor's counter in a mapped file, and makes its random numbers unavailable.
     void patch(Tracee tracee, MemoryMap.Region code);
 
     /// Replaces a function of the vDSO, if it tells of the real machine.

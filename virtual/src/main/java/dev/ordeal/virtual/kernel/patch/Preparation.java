@@ -42,10 +42,10 @@ public final class Preparation {
         return auxv;
     }
 
-    /// Makes the counter stand at 0 in all code that is not yet known. Runtimes seed generators with it, and choose what to compile.
+    /// Replaces the cycle counter in all code that is not yet known. Runtimes seed generators with it, and choose what to compile.
     ///
     /// @param scanned the beginnings of the regions that are known; the others are added
-    public static void stopCounters(Tracee tracee, Set<Long> scanned) {
+    public static void replaceCounters(Tracee tracee, Set<Long> scanned) {
         for (MemoryMap.Region region : MemoryMap.of(tracee.hostPid())) {
             if (region.isCode()
                     && !region.isShared()

@@ -69,9 +69,10 @@ public record Vdso(Tracee tracee, long code) {
         Registers.set(tracee.hostPid(), Registers.NEXT_INSTRUCTION, code + FIRST);
     }
 
-    /// Tells the functions where the program has the shared memory
+    /// Tells the functions where the program has the shared memory.
     public void leadTo(long shared) {
         write(SHARED, shared);
+        InstructionSet.CURRENT.showCounter(tracee, shared + SharedMemory.CYCLES);
     }
 
     private void write(int at, long... numbers) {

@@ -3,6 +3,7 @@ package dev.ordeal.virtual.kernel.patch;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
+import dev.ordeal.virtual.kernel.host.Registers;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -24,10 +25,17 @@ final class X86 implements InstructionSet {
     @Override
     public void hideFeatures(Tracee tracee) {}
 
+    /// Threads and child processes inherit the register.
+    @Override
+    public void showCounter(Tracee tracee, long address) {
+        Registers.set(tracee.hostTid(), Registers.GS_BASE, address);
+    }
+
     @Override
     public void patch(Tracee tracee, MemoryMap.Region region) {
         Code code = Code.of(tracee, region);
-        code.readings().forEach(each -> each.stop(tracee, region.from()));
+        boolean hasCounter = Registers.get(tracee.hostTid(), Registers.GS_BASE) != 0;
+        code.readings().forEach(each -> each.replace(tracee, region.from(), hasCounter));
         code.masks().forEach(at -> tracee.write(region.from() + at, (byte) 0));
     }
 

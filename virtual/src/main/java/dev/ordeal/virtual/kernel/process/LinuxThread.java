@@ -330,7 +330,7 @@ public final class LinuxThread extends Strand {
     /// Its call maps code, which is changed before it can run.
     public void patchCodeAfterAnswer() {
         holdAfterAnswer(() ->
-                Preparation.stopCounters(new Tracee(process.hostPid, hostTid), process.scanned));
+                Preparation.replaceCounters(new Tracee(process.hostPid, hostTid), process.scanned));
     }
 
     void runAfterwards() {

@@ -101,9 +101,9 @@ final class ProcessLifecycle {
         Map<Integer, Long> auxv = Preparation.auxv(tracee);
         Vdso vdso = Vdso.install(tracee, auxv);
         Preparation.seed(tracee, auxv, program.random);
-        Preparation.stopCounters(tracee, process.scanned);
         LoadedProgram.equip(process, program.equipment);
         if (vdso == null) {
+            Preparation.replaceCounters(tracee, process.scanned);
             Ptrace.detach(process.hostPid);
         } else {
             shareMemory(first, vdso, Detours.of(tracee, auxv));
@@ -126,15 +126,16 @@ final class ProcessLifecycle {
             return;
         }
         long shared = first.arguments[1];
-        if (shared > 0) {
-            first.holdAfterAnswer(() -> {
+        first.holdAfterAnswer(() -> {
+            if (shared > 0) {
                 vdso.leadTo(shared);
-                if (detours != null) {
-                    detours.leadTo(shared);
-                    first.process.batch = new Batch(first.process);
-                }
-            });
-        }
+            }
+            Preparation.replaceCounters(vdso.tracee(), first.process.scanned);
+            if (shared > 0 && detours != null) {
+                detours.leadTo(shared);
+                first.process.batch = new Batch(first.process);
+            }
+        });
         handover.answer(first, BY_KERNEL);
     }
 

@@ -1,10 +1,14 @@
 package dev.ordeal.virtual.kernel.process;
 
+import static dev.ordeal.virtual.kernel.host.SharedMemory.CYCLES;
+
 import dev.ordeal.virtual.kernel.host.Scratch;
 import dev.ordeal.virtual.kernel.host.SharedMemory;
 
 /// The time as programs read it without a system call, by `clock-MACHINE.S`. Each look moves it by about a microsecond, as the work between two looks
 /// does on a real machine. A clock that stood still would hold up programs that do more and more until it has moved.
+///
+/// The cycle counter runs at 1 GHz with this clock, and most readings of it add one more cycle.
 final class SharedClock {
     // In the [SharedMemory]
     private static final int NOW = 0;
@@ -21,6 +25,9 @@ final class SharedClock {
 
     private final Program program;
 
+    /// The cycles that the readings of this program have added.
+    private long cyclesAhead;
+
     SharedClock(Program program) {
         this.program = program;
     }
@@ -29,16 +36,20 @@ final class SharedClock {
     void beginTurn() {
         long nanos = program.nanos();
         CLOCK.putLong(NOW, nanos).putLong(TURN_END, nanos + LONGEST_TURN);
+        CLOCK.putLong(CYCLES, nanos + cyclesAhead);
         CLOCK.putLong(WALL_AHEAD, program.clock.wallNanos() - nanos);
     }
 
     /// Before a thread goes on: its call has taken time.
     void publish() {
-        CLOCK.putLong(NOW, Math.max(CLOCK.getLong(NOW), program.nanos()));
+        long passed = Math.max(0, program.nanos() - CLOCK.getLong(NOW));
+        CLOCK.putLong(NOW, CLOCK.getLong(NOW) + passed)
+                .putLong(CYCLES, CLOCK.getLong(CYCLES) + passed);
     }
 
     /// After a thread has stopped: the world catches up with its looks.
     void catchUp() {
+        cyclesAhead = Math.max(cyclesAhead, CLOCK.getLong(CYCLES) - CLOCK.getLong(NOW));
         catchUp(CLOCK.getLong(NOW));
     }
 
