@@ -1,18 +1,32 @@
 package dev.ordeal.virtual.protocol;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Recognizes the protocol of a TCP connection by its first bytes, on any port, and decodes both directions. It never throws: at TLS, an
 /// unknown protocol or malformed bytes it gives up for the rest of the connection.
 public final class ConnectionDecoder {
+    /// A record of the type handshake, and the major version (RFC 8446, 5.1).
+    private static final short TLS_HANDSHAKE = 0x1603;
+
+    private static final int TLS_CLIENT_HELLO = 1;
+
+    private final Map<UUID, String> kafkaTopics;
     private final Input fromClient = new Input();
     private final Input fromServer = new Input();
     private final List<Decoded> found = new ArrayList<>();
     private @Nullable Protocol protocol;
     private boolean hasGivenUp;
+
+    /// @param kafkaTopics the names of topics by their ids, which the decoders of one network fill and share
+    public ConnectionDecoder(Map<UUID, String> kafkaTopics) {
+        this.kafkaTopics = kafkaTopics;
+    }
 
     /// Returns what these bytes complete.
     public List<Decoded> decode(boolean isFromClient, byte[] bytes) {
@@ -20,7 +34,6 @@ public final class ConnectionDecoder {
             return List.of();
         }
         try {
-
             Input input = isFromClient ? fromClient : fromServer;
             input.append(bytes);
             if (protocol == null) {
@@ -49,6 +62,10 @@ public final class ConnectionDecoder {
         return hasGivenUp;
     }
 
+    public boolean followsProtocol() {
+        return protocol != null && !hasGivenUp;
+    }
+
     /// Only valid once something was decoded.
     public String protocol() {
         return Objects.requireNonNull(protocol).name();
@@ -56,14 +73,40 @@ public final class ConnectionDecoder {
 
     /// Null until enough has arrived.
     private @Nullable Protocol recognize(Input input) {
-        byte first = input.peek().get();
+        ByteBuffer head = input.peek();
+        if (head.limit() < 6) {
+            return null;
+        }
+        if (MongoDb.mayBeginWith(head)) {
+            return new MongoDb(found::add);
+        }
+        if (head.getInt(0) == Amqp.MAGIC) {
+            return new Amqp(found::add);
+        }
+        if (head.getShort(0) == TLS_HANDSHAKE && head.get(5) == TLS_CLIENT_HELLO) {
+            found.add(new Decoded.Encrypted(""));
+        }
+        byte first = head.get(0);
         Protocol.require(
                 first == 0 || first == '*' || (first >= 'A' && first <= 'Z'), "a known protocol");
         return switch (first) {
-            case 0 -> new Postgres(found::add);
+            case 0 -> postgresOrKafka(head);
             case '*' -> new Resp(found::add);
             default -> byFirstLine(input.peekLine());
         };
+    }
+
+    /// Both begin with a length. PostgreSQL's protocol version looks like Kafka's key for Metadata, but the name of a parameter follows.
+    private @Nullable Protocol postgresOrKafka(ByteBuffer head) {
+        if (head.getShort(4) == Postgres.SPECIAL_REQUEST) {
+            return new Postgres(found::add);
+        }
+        if (head.limit() < 9) {
+            return null;
+        }
+        return head.getShort(4) == 3 && head.get(8) >= 'A'
+                ? new Postgres(found::add)
+                : new Kafka(found::add, kafkaTopics);
     }
 
     private @Nullable Protocol byFirstLine(@Nullable String line) {

@@ -1,38 +1,65 @@
 package dev.ordeal.virtual.protocol;
 
-/// What a decoder found. Each response belongs to the oldest request of its connection that has none yet.
+/// What a decoder found. A response belongs to the oldest request of its connection that has its id and no response yet. Protocols that
+/// answer in order use the id 0 throughout.
 public sealed interface Decoded {
     /// A complete request.
     ///
     /// @param name the same for all requests of one kind: `UPDATE box_event`, `POST /events/#/orders`
     /// @param text with its parameters or its body
-    record Request(String name, String text, Purpose purpose) implements Decoded {
+    record Request(String name, String text, Purpose purpose, long id) implements Decoded {
         /// The name of a database's handshake.
         public static final String CONNECT = "connect";
+
+        /// The id of a request that the server does not answer, such as a publish without confirms.
+        public static final long ONE_WAY = Long.MIN_VALUE;
 
         public Request {
             name = Texts.cut(name, Texts.MAX_NAME);
             text = Texts.cutMiddle(text);
         }
+
+        Request(String name, String text, Purpose purpose) {
+            this(name, text, purpose, 0);
+        }
+
+        public boolean isOneWay() {
+            return id == ONE_WAY;
+        }
     }
 
-    record Response(String text, boolean failed) implements Decoded {
+    record Response(String text, boolean failed, long id) implements Decoded {
         /// The text of a poll that found nothing.
         public static final String NIL = "nil";
+
+        /// Stands for a text that the decoder could not read.
+        public static final String NOT_DECODED = "(not decoded)";
 
         public Response {
             text = Texts.cut(text, Texts.MAX_TEXT);
         }
+
+        public Response(String text, boolean failed) {
+            this(text, failed, 0);
+        }
     }
+
+    /// What a server sends without being asked, such as a message for a consumer.
+    record Push(String name, Response content) implements Decoded {}
 
     /// A password or token that reports must mask.
     record Credential(String value) implements Decoded {}
+
+    /// The rest of the connection is TLS.
+    ///
+    /// @param protocol the one inside; empty if the connection is encrypted from its first byte
+    record Encrypted(String protocol) implements Decoded {}
 
     enum Purpose {
         WORK,
         /// A handshake, a session setting or a ping.
         SETUP,
-        /// A blocking read from a queue.
+        /// A read from a queue that waits, or is repeated until it gets something.
         POLL
     }
 }

@@ -93,6 +93,9 @@ final class MySql implements Protocol {
             hasLoggedIn = true;
             capabilities &=
                     Integer.toUnsignedLong(packet.getInt(4)) | ((long) packet.getInt(32) << 32);
+            if (has(CLIENT_SSL)) {
+                out.accept(new Decoded.Encrypted(name()));
+            }
             Protocol.require(
                     !has(CLIENT_SSL | CLIENT_COMPRESS | CLIENT_ZSTD_COMPRESSION), "plain packets");
             setUp(COM_CONNECT, Request.CONNECT, unknown);

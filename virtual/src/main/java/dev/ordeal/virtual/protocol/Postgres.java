@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /// PostgreSQL's frontend/backend protocol, version 3. A request is a Query, or an Execute with the parameters of its Bind.
 final class Postgres implements Protocol {
+    /// The upper half of the codes that stand in place of a protocol version.
+    static final int SPECIAL_REQUEST = 1234;
+
     private static final int SSL_REQUEST = 80877103;
     private static final int GSSENC_REQUEST = 80877104;
     private static final int CLEARTEXT_PASSWORD = 3;
@@ -156,6 +159,9 @@ final class Postgres implements Protocol {
     @Override
     public boolean readServer(Input input) {
         if (!hasStarted) {
+            if (input.peek().get() == 'S') {
+                out.accept(new Decoded.Encrypted(name()));
+            }
             Protocol.require(input.peek().get() == 'N', "no encryption");
             return input.take(1) != null;
         }

@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.world;
 
+import dev.ordeal.virtual.protocol.CallEffect;
 import dev.ordeal.virtual.protocol.ConnectionDecoder;
 import dev.ordeal.virtual.protocol.Decoded;
 import dev.ordeal.virtual.protocol.Decoded.Purpose;
@@ -8,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Follows the reads and writes of one TCP connection, and turns them into [Exchange]s and into the decoded names of [Event]s.
 final class Conversation {
     private static final Decoded.Response NOT_DECODED =
-            new Decoded.Response("(not decoded)", false);
+            new Decoded.Response(Decoded.Response.NOT_DECODED, false);
 
     /// @param end the offset in its direction after the write that completed it
     private record Unread(Exchange exchange, long end) {}
@@ -31,7 +33,7 @@ final class Conversation {
     private final Traffic traffic;
     private final Message.End client;
     private final Message.End server;
-    private final ConnectionDecoder decoder = new ConnectionDecoder();
+    private final ConnectionDecoder decoder;
     private final Direction requests = new Direction();
     private final Direction responses = new Direction();
     private final Deque<Exchange> unanswered = new ArrayDeque<>();
@@ -50,10 +52,15 @@ final class Conversation {
         this.traffic = traffic;
         this.client = client;
         this.server = server;
+        decoder = new ConnectionDecoder(traffic.kafkaTopics);
     }
 
     boolean isDecoded() {
         return !decoder.hasGivenUp();
+    }
+
+    boolean followsProtocol() {
+        return decoder.followsProtocol();
     }
 
     /// The name of the event in which the client writes these bytes next; empty if they complete no request.
@@ -93,7 +100,7 @@ final class Conversation {
     }
 
     private static boolean beginsTransaction(Request request) {
-        return request.name().equals("BEGIN") || request.name().equals("MULTI");
+        return CallEffect.of(request.name()) == CallEffect.BEGIN;
     }
 
     private void decodeAhead(byte[] bytes) {
@@ -162,25 +169,47 @@ final class Conversation {
 
     private void accept(List<Decoded> found) {
         for (Decoded decoded : found) {
-            if (decoded instanceof Request request) {
-                Exchange exchange =
-                        new Exchange(
-                                decoder.protocol(),
-                                client,
-                                server,
-                                request,
-                                Objects.requireNonNull(requests.lastWrite));
-                unanswered.add(exchange);
-                requests.unread.add(new Unread(exchange, requests.written));
-                traffic.keep(exchange);
-            } else if (decoded instanceof Decoded.Response response && !unanswered.isEmpty()) {
-                Exchange exchange = unanswered.remove();
-                exchange.response = response;
-                exchange.answered = responses.lastWrite;
-                responses.unread.add(new Unread(exchange, responses.written));
-            } else if (decoded instanceof Decoded.Credential credential) {
-                traffic.keepCredential(credential.value());
+            switch (decoded) {
+                case Request request -> {
+                    Exchange exchange = begin(request, Objects.requireNonNull(requests.lastWrite));
+                    requests.unread.add(new Unread(exchange, requests.written));
+                    if (!request.isOneWay()) {
+                        unanswered.add(exchange);
+                    }
+                }
+                case Decoded.Response response -> answerRequest(response);
+                case Decoded.Push(var name, var content) -> {
+                    // It counts as a poll that no thread has sent, and that is answered at once.
+                    Exchange.Step now = new Exchange.Step(traffic.step().nanos(), 0);
+                    answer(begin(new Request(name, name, Purpose.POLL, 0), now), content);
+                }
+                case Decoded.Credential(var value) -> traffic.keepCredential(value);
+                case Decoded.Encrypted(var protocol) ->
+                        traffic.keepEncrypted(client, server, protocol);
             }
         }
+    }
+
+    private Exchange begin(Request request, Exchange.Step sent) {
+        Exchange exchange = new Exchange(decoder.protocol(), client, server, request, sent);
+        traffic.keep(exchange);
+        return exchange;
+    }
+
+    private void answerRequest(Decoded.Response response) {
+        for (Iterator<Exchange> open = unanswered.iterator(); open.hasNext(); ) {
+            Exchange exchange = open.next();
+            if (exchange.request.id() == response.id()) {
+                open.remove();
+                answer(exchange, response);
+                return;
+            }
+        }
+    }
+
+    private void answer(Exchange exchange, Decoded.Response response) {
+        exchange.response = response;
+        exchange.answered = responses.lastWrite;
+        responses.unread.add(new Unread(exchange, responses.written));
     }
 }

@@ -1,7 +1,9 @@
 package dev.ordeal.virtual.world;
 
+import dev.ordeal.virtual.protocol.CallEffect;
 import dev.ordeal.virtual.protocol.Decoded;
 import dev.ordeal.virtual.protocol.Decoded.Purpose;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// A decoded request and its response, with the threads that wrote and read them. A report traces requests across services from that.
@@ -46,6 +48,10 @@ final class Exchange {
         put(line, "answered", answered);
         put(line, "received", received);
         line.flag("noise", isNoise()).flag("poll", request.purpose() == Purpose.POLL);
+        line.flag("oneWay", request.isOneWay());
+        if (request.purpose() != Purpose.SETUP) {
+            line.put("effect", CallEffect.of(request.name()).name().toLowerCase(Locale.ROOT));
+        }
         line.put("name", request.name()).put("request", request.text());
         return response == null
                 ? line

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// The messages between machines, for whoever explains a run afterwards. It only watches: it draws nothing and sets no timer, so a run is
@@ -15,10 +18,16 @@ public final class Traffic {
     /// So many are kept of the beginning, and as many of the end.
     static final int KEPT = 50_000;
 
+    private record EncryptedLink(String from, Message.End to, String protocol) {}
+
+    /// What the decoders of all connections have learned.
+    final Map<UUID, String> kafkaTopics = new HashMap<>();
+
     private final Scheduler scheduler;
     private final FirstAndLast<Message> messages = new FirstAndLast<>(KEPT);
     private final FirstAndLast<Exchange> exchanges = new FirstAndLast<>(KEPT / 2);
     private final Set<String> credentials = new LinkedHashSet<>();
+    private final Set<EncryptedLink> encrypted = new LinkedHashSet<>();
     private boolean recording;
     private boolean isUnwanted;
 
@@ -78,6 +87,11 @@ public final class Traffic {
         }
     }
 
+    /// These few are kept even if nothing else is, because a search reports them too.
+    void keepEncrypted(Message.End client, Message.End server, String protocol) {
+        encrypted.add(new EncryptedLink(client.machine(), server, protocol));
+    }
+
     /// @param isRead whether a socket takes it
     void arrives(@Nullable Message message, boolean isRead) {
         if (message != null) {
@@ -97,12 +111,17 @@ public final class Traffic {
         }
     }
 
-    /// The same for decoded requests, after a line for each credential that they carried.
+    /// The same for decoded requests, after a line for each credential that they carried, and one for each link with TLS.
     public void writeRequests(Path file) throws IOException {
-        if (!exchanges.isEmpty()) {
+        if (!exchanges.isEmpty() || !encrypted.isEmpty()) {
             try (Writer out = Files.newBufferedWriter(file)) {
                 for (String credential : credentials) {
                     new JsonLine().put("credential", credential).writeTo(out);
+                }
+                for (EncryptedLink link : encrypted) {
+                    JsonLine line = new JsonLine().put("encrypted", link.protocol);
+                    line.put("from", link.from).put("to", link.to.machine());
+                    line.put("toPort", link.to.port()).writeTo(out);
                 }
                 exchanges.write(out, Exchange::json);
             }

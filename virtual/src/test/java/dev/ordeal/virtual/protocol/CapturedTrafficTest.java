@@ -10,8 +10,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,9 +27,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class CapturedTrafficTest {
     private static final Path FOLDER = Path.of("src/test/resources/dev/ordeal/virtual/protocol");
 
-    private record Write(boolean isFromClient, ByteBuffer bytes) {
+    private record Write(String connection, boolean isFromClient, ByteBuffer bytes) {
+        Write(boolean isFromClient, ByteBuffer bytes) {
+            this("", isFromClient, bytes);
+        }
+
+        Write with(ByteBuffer others) {
+            return new Write(connection, isFromClient, others);
+        }
+
         Write part(int from, int to) {
-            return new Write(isFromClient, bytes.slice(from, to - from));
+            return with(bytes.slice(from, to - from));
         }
 
         int length() {
@@ -45,29 +58,54 @@ final class CapturedTrafficTest {
         return Files.readAllLines(FOLDER.resolve(capture)).stream()
                 .map(line ->
                         new Write(
+                                line.substring(1, line.indexOf(' ')),
                                 line.startsWith(">"),
                                 ISO_8859_1.encode(
-                                        URLDecoder.decode(line.substring(2), ISO_8859_1))))
+                                        URLDecoder.decode(
+                                                line.substring(line.indexOf(' ') + 1),
+                                                ISO_8859_1))))
                 .toList();
     }
 
+    /// One connection after the other.
     private static List<String> decode(List<Write> writes) {
-        ConnectionDecoder decoder = new ConnectionDecoder();
-        List<Decoded> found = new ArrayList<>();
-        writes.forEach(write ->
-                found.addAll(
-                        decoder.decode(write.isFromClient, Input.bytes(write.bytes.duplicate()))));
-        found.addAll(decoder.serverClosed());
-        return found.stream().map(CapturedTrafficTest::line).toList();
+        Map<UUID, String> kafkaTopics = new HashMap<>();
+        Map<String, ConnectionDecoder> decoders = new HashMap<>();
+        Map<String, List<Decoded>> found = new TreeMap<>();
+        for (Write write : writes) {
+            ConnectionDecoder decoder =
+                    decoders.computeIfAbsent(
+                            write.connection, first -> new ConnectionDecoder(kafkaTopics));
+            found.computeIfAbsent(write.connection, first -> new ArrayList<>())
+                    .addAll(
+                            decoder.decode(
+                                    write.isFromClient, Input.bytes(write.bytes.duplicate())));
+        }
+        decoders.forEach((connection, decoder) ->
+                Objects.requireNonNull(found.get(connection)).addAll(decoder.serverClosed()));
+        return found.values().stream()
+                .flatMap(List::stream)
+                .map(CapturedTrafficTest::line)
+                .toList();
     }
 
     private static String line(Decoded decoded) {
         return switch (decoded) {
-            case Decoded.Request(var name, var text, var purpose) ->
-                    purpose + " [" + name + "] " + text;
-            case Decoded.Response(var text, var failed) -> (failed ? "  failed: " : "  ") + text;
+            case Decoded.Request(var name, var text, var purpose, long id) ->
+                    purpose + " [" + name + "] " + label(id) + text;
+            case Decoded.Response(var text, var failed, long id) ->
+                    "  " + label(id) + (failed ? "failed: " : "") + text;
+            case Decoded.Push(var name, var content) -> "PUSH [" + name + "]" + line(content);
             case Decoded.Credential(var value) -> "credential " + value;
+            case Decoded.Encrypted(var protocol) -> ("encrypted " + protocol).strip();
         };
+    }
+
+    private static String label(long id) {
+        if (id == Decoded.Request.ONE_WAY) {
+            return "(one way) ";
+        }
+        return id == 0 ? "" : "(" + id + ") ";
     }
 
     @ParameterizedTest
@@ -114,7 +152,7 @@ final class CapturedTrafficTest {
             for (int changes = 1 << random.nextInt(8); changes > 0; changes--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             }
-            writes.set(index, new Write(writes.get(index).isFromClient, ByteBuffer.wrap(bytes)));
+            writes.set(index, writes.get(index).with(ByteBuffer.wrap(bytes)));
             assertThat(decode(writes)).allMatch(line -> line.length() < 2 * Texts.MAX_TEXT);
         }
     }
@@ -131,6 +169,31 @@ final class CapturedTrafficTest {
             }
             assertThat(decode(writes)).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("captures")
+    void randomBytesAfterAnyWriteNeverThrow(String capture) throws IOException {
+        Random random = new Random(1);
+        List<Write> intact = writes(capture);
+        for (int count = 1; count <= intact.size(); count++) {
+            List<Write> writes = new ArrayList<>(intact.subList(0, count));
+            for (boolean isFromClient : List.of(count % 2 == 0, count % 2 != 0)) {
+                byte[] bytes = new byte[random.nextInt(400)];
+                random.nextBytes(bytes);
+                writes.add(
+                        new Write(
+                                writes.getLast().connection, isFromClient, ByteBuffer.wrap(bytes)));
+            }
+            assertThat(decode(writes)).allMatch(line -> line.length() < 2 * Texts.MAX_TEXT);
+        }
+    }
+
+    @Test
+    void theFirstRequestOfZooKeeperIsNotKafka() {
+        ByteBuffer connect =
+                ByteBuffer.allocate(49).putInt(0, 45).putInt(16, 30_000).putInt(28, 16);
+        assertThat(decode(List.of(new Write(true, connect)))).isEmpty();
     }
 
     @Test
