@@ -1,12 +1,11 @@
 package dev.ordeal.results.record;
 
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A decoded request with its response: a line of `nodes/requests.jsonl`.
 ///
 /// @param id its index among the exchanges of the run
-/// @param protocol `http`, `postgresql`, `mysql` or `resp`
+/// @param protocol `http`, `postgresql`, `mysql`, `resp`, `mongodb`, `amqp` or `kafka`
 /// @param name a verb and its target, the same for all requests of one kind: `UPDATE box_event`
 /// @param response null if the server never sent a whole one
 public record RecordedExchange(
@@ -17,11 +16,8 @@ public record RecordedExchange(
         String request,
         @Nullable String response,
         Role role,
+        Effect effect,
         Steps steps) {
-    private static final Pattern READ =
-            Pattern.compile(
-                    "SELECT|HEAD|OPTIONS|[HM]?GET|HMGET|HGETALL|H?EXISTS|P?TTL|[HLX]LEN|[SZ]CARD|SMEMBERS|SISMEMBER|ZSCORE|[LXZ](REV)?RANGE.*|LINDEX|KEYS|[HSZ]?SCAN|WATCH");
-
     public record Connection(String from, int fromPort, String to, int toPort) {}
 
     /// A read or a write on a socket.
@@ -37,10 +33,20 @@ public record RecordedExchange(
         CALL,
         /// The response is an error.
         FAILED_CALL,
-        /// A blocking poll that got something.
+        /// A poll that got something, or a message that a broker pushed.
         DELIVERY,
         /// A handshake, a ping or an empty poll.
         NOISE
+    }
+
+    /// What the request does to the data of its server.
+    public enum Effect {
+        READ,
+        WRITE,
+        PUBLISH,
+        BEGIN,
+        COMMIT,
+        ROLLBACK
     }
 
     public String from() {
@@ -103,12 +109,16 @@ public record RecordedExchange(
     }
 
     public boolean isRead() {
-        return READ.matcher(name.split(" ", 2)[0]).matches();
+        return effect == Effect.READ;
     }
 
     /// Whether it may change its target.
     public boolean isWrite() {
-        return role == Role.CALL && !isRead() && !target().isEmpty();
+        return role == Role.CALL && !isRead() && !endsTransaction() && !target().isEmpty();
+    }
+
+    public boolean endsTransaction() {
+        return effect == Effect.COMMIT || effect == Effect.ROLLBACK;
     }
 
     /// The request in about so many characters. A statement keeps its table and its condition.

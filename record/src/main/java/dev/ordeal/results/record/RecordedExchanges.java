@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.results.record.RecordedExchange.Connection;
+import dev.ordeal.results.record.RecordedExchange.Effect;
 import dev.ordeal.results.record.RecordedExchange.Role;
 import dev.ordeal.results.record.RecordedExchange.Step;
 import dev.ordeal.results.record.RecordedExchange.Steps;
@@ -17,8 +18,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The decoded requests of a run in virtual time, in the order in which they were sent, and with their secrets masked. They explain a verdict
@@ -28,10 +31,16 @@ import org.jspecify.annotations.Nullable;
 public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
     public static final RecordedExchanges NONE = new RecordedExchanges(List.of(), 0);
 
+    private static final Pattern READING_VERB =
+            Pattern.compile(
+                    "SELECT|HEAD|OPTIONS|[HM]?GET|HMGET|HGETALL|H?EXISTS|P?TTL|[HLX]LEN|[SZ]CARD|SMEMBERS|SISMEMBER|ZSCORE|[LXZ](REV)?RANGE.*|LINDEX|KEYS|[HSZ]?SCAN|WATCH");
+
     public static RecordedExchanges read(RunDirectory directory) {
         List<JsonNode> lines = lines(directory.requests());
         long leftOut = lines.stream().mapToLong(line -> line.path("leftOut").asLong()).sum();
         lines.removeIf(line -> !line.has("sent"));
+        lines.replaceAll(
+                line -> line.path("oneWay").asBoolean() ? ofOneWay(line.deepCopy()) : line);
         // The stubs of outside services record what is encrypted on the wire.
         Set<Connection> decoded =
                 lines.stream().map(RecordedExchanges::connection).collect(Collectors.toSet());
@@ -54,19 +63,26 @@ public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
                 leftOut);
     }
 
-    /// The passwords and tokens that the decoders saw. They are the first lines of the file.
+    /// The passwords and tokens that the decoders saw.
     public static List<String> credentials(RunDirectory directory) {
-        List<String> credentials = new ArrayList<>();
+        return preamble(directory, "credential").stream()
+                .map(line -> line.path("credential").asText())
+                .toList();
+    }
+
+    /// The lines with this field among those before the first request.
+    static List<JsonNode> preamble(RunDirectory directory, String field) {
+        List<JsonNode> found = new ArrayList<>();
         try (BufferedReader in = Files.newBufferedReader(directory.requests())) {
             for (String line = in.readLine();
-                    line != null && line.startsWith("{\"credential\"");
+                    line != null && !line.startsWith("{\"protocol\"");
                     line = in.readLine()) {
-                credentials.add(StoredJson.JSON.readTree(line).path("credential").asText());
+                found.add(StoredJson.JSON.readTree(line));
             }
         } catch (IOException e) {
             // Only runs in virtual time have the file.
         }
-        return credentials;
+        return found.stream().filter(line -> line.has(field)).toList();
     }
 
     private static List<JsonNode> lines(Path file) {
@@ -76,6 +92,13 @@ public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
         } catch (IOException e) {
             return new ArrayList<>();
         }
+    }
+
+    /// Its caller does not wait, so it ends at once. It counts as received only if the server has read it.
+    private static JsonNode ofOneWay(ObjectNode call) {
+        long sent = call.path("sent").asLong();
+        call.put("response", "(no response expected)").put("answered", sent);
+        return call.has("read") ? call.put("received", sent) : call;
     }
 
     private static JsonNode ofStub(ObjectNode call) {
@@ -109,6 +132,7 @@ public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
                 masked(line, "request"),
                 line.has("response") ? masked(line, "response") : null,
                 role(line),
+                effect(line),
                 new Steps(
                         Objects.requireNonNull(step(line, "sent")),
                         step(line, "read"),
@@ -137,6 +161,22 @@ public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
             return Role.FAILED_CALL;
         }
         return line.path("poll").asBoolean() ? Role.DELIVERY : Role.CALL;
+    }
+
+    private static Effect effect(JsonNode line) {
+        return Stream.of(Effect.values())
+                .filter(effect -> effect.name().equalsIgnoreCase(line.path("effect").asText()))
+                .findFirst()
+                .orElseGet(() -> effectOfVerb(line.path("name").asText().split(" ", 2)[0]));
+    }
+
+    /// For the calls of stubs, and for the records of releases that stored no effect.
+    private static Effect effectOfVerb(String verb) {
+        return switch (verb) {
+            case "COMMIT", "EXEC" -> Effect.COMMIT;
+            case "ROLLBACK" -> Effect.ROLLBACK;
+            default -> READING_VERB.matcher(verb).matches() ? Effect.READ : Effect.WRITE;
+        };
     }
 
     private static @Nullable Step step(JsonNode line, String name) {

@@ -49,13 +49,7 @@ final class CallPatterns {
                         .collect(
                                 Collectors.groupingBy(
                                         ServiceCall::operation, TreeMap::new, Collectors.toList()));
-        // A check of the database quotes a row, and does not know the operation that made it.
-        String sentence = violation.findings.getFirst().verdict().sentence();
-        Stream<Operation> quoted =
-                operationsWithCalls()
-                        .filter(operation ->
-                                operation.argument() instanceof String value
-                                        && sentence.contains("\"" + value + "\""));
+        Stream<Operation> quoted = operationsWithCalls().filter(violation::quotes);
         evidence =
                 Stream.concat(
                                 violation.lastOperations().stream(),

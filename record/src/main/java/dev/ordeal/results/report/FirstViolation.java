@@ -69,6 +69,12 @@ final class FirstViolation {
         return Stream.concat(operations.stream(), wrote).distinct().toList();
     }
 
+    /// Whether the verdict names the value of this operation. A check of the database quotes a row, and does not know who made it.
+    boolean quotes(Operation operation) {
+        return operation.argument() instanceof String value
+                && findings.getFirst().verdict().sentence().contains("\"" + value + "\"");
+    }
+
     /// The operations of the evidence, the latest first; of long evidence only a dozen.
     List<Operation> lastOperations() {
         return operations.stream()

@@ -12,6 +12,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.results.record.EncryptedLinks;
 import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RecordedDisks;
 import dev.ordeal.results.record.RecordedExchanges;
@@ -332,6 +333,9 @@ public final class ReportedRun {
     List<String> notes() {
         List<String> notes = new ArrayList<>(history.notes());
         nodes.forEach(node -> node.notes().forEach(note -> notes.add(node.node() + ": " + note)));
+        if (logs != null) {
+            notes.addAll(EncryptedLinks.notes(logs.directory()));
+        }
         boolean early = true;
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof NemesisEvent.PhaseEntered entered) {

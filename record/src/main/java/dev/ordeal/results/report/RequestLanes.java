@@ -64,21 +64,27 @@ final class RequestLanes {
                 violation.withWriters().stream()
                         .filter(operation -> !traces.of(operation).isEmpty())
                         .toList();
+        List<Operation> quoted =
+                run.history().operations().stream()
+                        .filter(operation ->
+                                !traces.of(operation).isEmpty() && violation.quotes(operation))
+                        .limit(MAX_LANES - 1)
+                        .toList();
         boolean hasCalls =
-                evidence.stream()
+                Stream.concat(quoted.stream(), evidence.stream())
                         .flatMap(operation -> traces.of(operation).stream())
                         .anyMatch(span -> span.depth() > 0 || span.exchange().isSql());
-        return hasCalls ? Optional.of(new RequestLanes(run, evidence)) : Optional.empty();
+        return hasCalls ? Optional.of(new RequestLanes(run, evidence, quoted)) : Optional.empty();
     }
 
-    private RequestLanes(ReportedRun run, List<Operation> evidence) {
+    private RequestLanes(ReportedRun run, List<Operation> evidence, List<Operation> quoted) {
         traces = run.traces();
         race = Race.among(evidence, traces).or(() -> raceBehindReads(run, evidence)).orElse(null);
         Stream<Operation> chosen =
                 race != null
                         ? Stream.of(race.first().operation(), race.second().operation())
                         : Stream.concat(
-                                evidence.stream(),
+                                Stream.concat(quoted.stream(), evidence.stream()),
                                 cacheWriters(evidence).mapToObj(run.history()::operation));
         operations =
                 chosen.distinct()
@@ -223,7 +229,9 @@ final class RequestLanes {
         if (call.failed() || isRetried(span, lane)) {
             return Weight.KEY;
         }
-        return lane.size() <= MAX_UNFOLDED || call.isWrite() || call.name().equals("COMMIT")
+        return lane.size() <= MAX_UNFOLDED
+                        || call.isWrite()
+                        || call.effect() == RecordedExchange.Effect.COMMIT
                 ? Weight.NORMAL
                 : Weight.MINOR;
     }

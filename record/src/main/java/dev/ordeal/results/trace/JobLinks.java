@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Guesses for which request a background job runs: for the one that wrote a rare value which the job uses.
@@ -36,7 +35,7 @@ final class JobLinks {
     /// Call it for the calls that have no parent, in the order in which they were sent.
     Optional<Link> parentOf(RecordedExchange call) {
         Link previous = lastOnConnection.remove(call.connection());
-        if (Set.of("COMMIT", "ROLLBACK").contains(call.name())) {
+        if (call.endsTransaction()) {
             return Optional.ofNullable(previous);
         }
         record Match(RecordedExchange write, int writers, boolean isField) {}

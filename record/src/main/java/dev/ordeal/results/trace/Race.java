@@ -7,13 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Two overlapping operations that got the same response to the same read, and then both wrote to what they had read.
 public record Race(ReadThenWrite first, ReadThenWrite second) {
-    private static final Pattern NO_EFFECT = Pattern.compile("[A-Z]+ 0|OK, 0 affected|nil");
+    private static final Pattern NO_EFFECT =
+            Pattern.compile("[A-Z]+ 0|OK, 0 affected|nil|n=0(, .*)?");
     private static final int MAX_QUOTE = 80;
 
     public record ReadThenWrite(Operation operation, Span read, Span write) {}
@@ -65,9 +65,10 @@ public record Race(ReadThenWrite first, ReadThenWrite second) {
                     return null;
                 }
                 write = span;
-            } else if (write != null
-                    && Set.of("COMMIT", "EXEC", "ROLLBACK").contains(call.name())) {
-                return isRefused || call.name().equals("ROLLBACK") ? null : write;
+            } else if (write != null && call.endsTransaction() && call.to().equals(read.to())) {
+                return isRefused || call.effect() == RecordedExchange.Effect.ROLLBACK
+                        ? null
+                        : write;
             }
         }
         return write;

@@ -66,6 +66,7 @@ final class RequestLanesTest {
     @Test
     void aWriteThatChangedNothingIsNoRace() throws IOException {
         assertThat(lanes(new TracedRun(1, 2).withRace(1, 2, "UPDATE 0")).race()).isEmpty();
+        assertThat(lanes(new TracedRun(1, 2).withRace(1, 2, "n=0, nModified=0")).race()).isEmpty();
     }
 
     @Test
@@ -77,6 +78,27 @@ final class RequestLanesTest {
 
         assertThat(lanes(related).race().orElseThrow()).startsWith("#0 and #1 overlapped");
         assertThat(lanes(unrelated).race()).isEmpty();
+    }
+
+    @Test
+    void aPublishWithoutConfirmsStandsOutOnlyIfTheBrokerNeverReadIt() throws IOException {
+        TracedRun run = new TracedRun(1, 2);
+        run.publish(30, 1, true);
+        run.publish(40, 2, false);
+        assertThat(links(run)).isEqualTo("0 1 0 1");
+        assertThat(lanes(run).page().rows())
+                .filteredOn(row -> row.text().startsWith("basic.publish"))
+                .extracting(row -> row.weight() + " " + row.response())
+                .containsExactly(
+                        "NORMAL (no response expected)",
+                        "KEY (no response expected) (never received)");
+    }
+
+    @Test
+    void anOperationWhoseRowTheVerdictQuotesGetsALane() throws IOException {
+        TracedRun run = new TracedRun(1, 2).withEvidenceReading("orders");
+        RequestLanes lanes = run.report(folder, "left: {id: \"v1\"}").requestLanes().orElseThrow();
+        assertThat(lanes.page().lanes()).first().asString().startsWith("#0 buy");
     }
 
     @Test

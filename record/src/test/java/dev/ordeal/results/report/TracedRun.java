@@ -58,6 +58,18 @@ final class TracedRun {
         exchange(sent, received, from, thread, "db", 50, request, response);
     }
 
+    /// A publish without confirms, as the recorder writes it.
+    void publish(long sent, int thread, boolean isRead) {
+        ObjectNode line = StoredJson.JSON.createObjectNode();
+        line.put("protocol", "amqp").put("from", "web").put("to", "broker");
+        line.put("sent", sent * MILLI).put("sentBy", thread).put("oneWay", true);
+        if (isRead) {
+            line.put("read", (sent + 1) * MILLI).put("readBy", 60);
+        }
+        line.put("effect", "publish").put("name", "basic.publish orders");
+        lines.add(line.put("request", "basic.publish orders").toString());
+    }
+
     private void exchange(
             long sent,
             long received,
@@ -104,7 +116,7 @@ final class TracedRun {
         Files.write(directory.requests(), lines);
         String history =
                 """
-                {"time":9000000,"process":0,"type":"invoke","f":"buy","node":"web"}
+                {"time":9000000,"process":0,"type":"invoke","f":"buy","value":"v1","node":"web"}
                 {"time":9000001,"process":1,"type":"invoke","f":"buy","node":"web"}
                 {"time":90000001,"process":0,"type":"ok","f":"buy"}
                 {"time":95000001,"process":1,"type":"ok","f":"buy"}
