@@ -44,7 +44,7 @@ public final class Breakpoint {
                     && Event.isOfDisk(event.kind())
                     && --diskCallsLeft <= 0;
         }
-        if (!(matches(event.kind()) || matches(event.decoded()))
+        if (!(matches(event.kind()) || matches(event.decoded()) || matches(event.group()))
                 || !counts.test(event)
                 || --left > 0) {
             return false;

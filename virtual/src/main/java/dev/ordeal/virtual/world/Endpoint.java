@@ -503,6 +503,11 @@ public final class Endpoint {
         return isClient ? conversation.nameCall(bytes.get()) : conversation.nameReply();
     }
 
+    /// Whether its bytes so far belong to a protocol that is decoded.
+    public boolean hasKnownProtocol() {
+        return conversation != null && conversation.followsProtocol();
+    }
+
     /// A record begins with its content type and the major version (RFC 8446, 5.1).
     private static boolean isTlsApplicationData(byte[] bytes) {
         return bytes.length > 1 && bytes[0] == 23 && bytes[1] == 3;

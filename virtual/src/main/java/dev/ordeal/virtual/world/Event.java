@@ -6,6 +6,8 @@ package dev.ordeal.virtual.world;
 /// @param line the beginning of the line, if it is one of the log; otherwise empty
 /// @param decoded a second kind for a message of a known protocol (`call UPDATE box_event`), or for a file with a random name
 ///     (`write state.?`); otherwise empty. The first kind stays as it is, because stored plans name it
+/// @param group a coarser kind for a message whose first bytes may differ each time, by the server's port, the direction and the size:
+///     `send to :5432 <64`; otherwise empty
 /// @param peer the machine to which a message goes; otherwise empty
 /// @param isFromClient whether it is a message of the side that opened the connection
 public record Event(
@@ -14,6 +16,7 @@ public record Event(
         String kind,
         String line,
         String decoded,
+        String group,
         String peer,
         boolean isFromClient) {
     /// The first words of the kinds: bytes to another watched program, bytes to anybody else, and a line of the log.
@@ -31,12 +34,21 @@ public record Event(
     public static final String ENCRYPTED_CALL = CALL + " outside over TLS";
 
     public Event(long nanos, String machine, String kind, String line) {
-        this(nanos, machine, kind, line, "", "", false);
+        this(nanos, machine, kind, line, "", "", "", false);
     }
 
     /// Its kind, without the random part of a file name.
     public String recurringKind() {
         return !decoded.isEmpty() && isOfDisk(kind) ? decoded : kind;
+    }
+
+    /// The kind by which the search of an application tells events apart. Its protocols have request ids or encryption in the first bytes
+    /// of their messages, where those of replicated systems mostly have a tag.
+    public String kindInApplication() {
+        if (group.isEmpty()) {
+            return recurringKind();
+        }
+        return decoded.isEmpty() ? group : decoded;
     }
 
     public static boolean isOfDisk(String kind) {

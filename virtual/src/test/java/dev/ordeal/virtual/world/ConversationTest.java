@@ -1,6 +1,6 @@
 package dev.ordeal.virtual.world;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -33,13 +33,13 @@ final class ConversationTest {
     }
 
     private static String name(Endpoint end, String text) {
-        byte[] bytes = text.getBytes(UTF_8);
+        byte[] bytes = text.getBytes(ISO_8859_1);
         return end.nameWrite(bytes, () -> bytes);
     }
 
     private static String write(Endpoint end, String text) throws IOException {
         String name = name(end, text);
-        end.write(UTF_8.encode(text));
+        end.write(ISO_8859_1.encode(text));
         return name;
     }
 
@@ -69,7 +69,7 @@ final class ConversationTest {
         assertThat(name(client, MULTI + INCR)).isEqualTo("call INCR seat:#");
         assertThat(name(client, MULTI + INCR)).isEqualTo("call INCR seat:#");
         assertThat(recorded()).isEmpty();
-        client.write(UTF_8.encode(MULTI));
+        client.write(ISO_8859_1.encode(MULTI));
         assertThat(write(client, INCR)).isEqualTo("call INCR seat:#");
         assertThat(recorded()).hasSize(2);
     }
@@ -80,6 +80,50 @@ final class ConversationTest {
         write(server, "what?\n");
         assertThat(write(client, INCR)).isEmpty();
         assertThat(recorded()).singleElement().asString().contains("(not decoded)");
+    }
+
+    /// A frame on this channel; the numbers are the bytes of its payload.
+    private static String amqp(int type, int channel, int... payload) {
+        return new String(new int[] {type, 0, channel, 0, 0, 0, payload.length}, 0, 7)
+                + new String(payload, 0, payload.length)
+                + (char) 0xce;
+    }
+
+    /// An empty message to the queue with this letter as its name.
+    private static String publish(int channel, char queue) {
+        return amqp(1, channel, 0, 60, 0, 40, 0, 0, 0, 1, queue, 0) + amqp(2, channel, new int[14]);
+    }
+
+    @Test
+    void aBrokerMayAnswerOutOfOrderNotAtAllOrUnasked() throws IOException {
+        write(client, "AMQP\0\0\t\1" + amqp(1, 1, 0, 85, 0, 10, 0) + amqp(1, 2, 0, 85, 0, 10, 0));
+        assertThat(write(client, publish(3, 'c'))).isEqualTo("call basic.publish c");
+        write(client, publish(1, 'a') + publish(2, 'b'));
+        write(server, amqp(1, 2, 0, 60, 0, 80, 0, 0, 0, 0, 0, 0, 0, 1, 0));
+        write(server, amqp(1, 3, 0, 20, 0, 40, 1, 148, 2, 'n', 'o'));
+
+        assertThat(recorded())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("connect").doesNotContain("response"),
+                        line ->
+                                assertThat(line)
+                                        .contains(
+                                                "publish c",
+                                                "\"oneWay\":true",
+                                                "\"effect\":\"publish\""),
+                        line -> assertThat(line).contains("publish a").doesNotContain("response"),
+                        line -> assertThat(line).contains("publish b", "\"response\":\"ack\""),
+                        line -> assertThat(line).contains("channel.close", "404 no", "failed"));
+    }
+
+    @Test
+    void aLinkWithTlsIsRecordedWithItsProtocol() throws IOException {
+        write(client, new String(new int[] {0, 0, 0, 8, 0x04, 0xd2, 0x16, 0x2f}, 0, 8));
+        write(server, "S");
+        assertThat(recorded())
+                .singleElement()
+                .asString()
+                .contains("\"encrypted\":\"postgresql\"", "\"toPort\":7000");
     }
 
     @Test
@@ -99,11 +143,21 @@ final class ConversationTest {
         "send INCR seat <32, true",
         "call INCR seat:#, true",
         "call INCR *, true",
+        "send to :7000 <32, true",
+        "send from :7000 <32, false",
         "reply *, false"
     })
-    void aBreakpointMatchesEitherKind(String kind, boolean stops) {
+    void aBreakpointMatchesAnyOfTheKinds(String kind, boolean stops) {
         Event event =
-                new Event(0, "one", "send INCR seat <32", "", "call INCR seat:#", "two", true);
+                new Event(
+                        0,
+                        "one",
+                        "send INCR seat <32",
+                        "",
+                        "call INCR seat:#",
+                        "send to :7000 <32",
+                        "two",
+                        true);
         assertThat(new Breakpoint(kind, any -> true, 1, 0, false, call -> {}).count(event))
                 .isEqualTo(stops);
     }

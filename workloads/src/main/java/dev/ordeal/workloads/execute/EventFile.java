@@ -26,7 +26,7 @@ final class EventFile {
         ByteBuffer bytes =
                 ByteBuffer.allocate(
                                 Integer.BYTES
-                                        + events.size() * (Long.BYTES + 5 * Integer.BYTES + 1))
+                                        + events.size() * (Long.BYTES + 6 * Integer.BYTES + 1))
                         .putInt(events.size());
         for (Event event : events) {
             bytes.putLong(event.nanos());
@@ -34,6 +34,7 @@ final class EventFile {
             bytes.putInt(numbers.computeIfAbsent(event.kind(), text -> numbers.size()));
             bytes.putInt(numbers.computeIfAbsent(event.line(), text -> numbers.size()));
             bytes.putInt(numbers.computeIfAbsent(event.decoded(), text -> numbers.size()));
+            bytes.putInt(numbers.computeIfAbsent(event.group(), text -> numbers.size()));
             bytes.putInt(numbers.computeIfAbsent(event.peer(), text -> numbers.size()));
             bytes.put((byte) (event.isFromClient() ? 1 : 0));
         }
@@ -60,6 +61,7 @@ final class EventFile {
                 events.add(
                         new Event(
                                 bytes.getLong(),
+                                texts[bytes.getInt()],
                                 texts[bytes.getInt()],
                                 texts[bytes.getInt()],
                                 texts[bytes.getInt()],

@@ -100,12 +100,19 @@ final class CallEvents {
             return null;
         }
         String verb = connection.leadsToWatched() ? Event.SEND : Event.ANSWER;
+        String decoded = connection.nameWrite(head, content);
+        String route =
+                connection.isClient()
+                        ? " to :" + connection.remote.getPort()
+                        : " from :" + connection.local.getPort();
+        boolean hasTellingWords = connection.hasKnownProtocol() && Shapes.isText(head);
         return new Event(
                 program.nanos(),
                 program.name,
                 verb + " " + Shapes.ofMessage(head, size),
                 "",
-                connection.nameWrite(head, content),
+                decoded,
+                hasTellingWords ? "" : verb + route + " " + Shapes.classOfMessage(head, size),
                 connection.peerMachine(),
                 connection.isClient());
     }
@@ -131,6 +138,6 @@ final class CallEvents {
         Program program = thread.process.program;
         String kind = verb + " " + Shapes.ofPath(path);
         String decoded = Shapes.ofTemporaryFile(path).map(shape -> verb + " " + shape).orElse("");
-        return new Event(program.nanos(), program.name, kind, "", decoded, "", false);
+        return new Event(program.nanos(), program.name, kind, "", decoded, "", "", false);
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Takes out of names, lines and messages what differs from time to time, so that events of one sort have one kind.
@@ -15,6 +16,11 @@ final class Shapes {
 
     /// Writes of this size are mostly pieces of a stream, which begin anywhere.
     private static final int BULK_BYTES = 2048;
+
+    private static final int SMALLEST_CLASS_BYTES = 32;
+
+    /// As in `PUB orders` of NATS, or `set cart` of memcached. A lower-case word alone on its line is more likely a value.
+    private static final Pattern COMMAND = Pattern.compile("[A-Z]{2,12}(?=\\s)|[a-z]{3,7}(?= )");
 
     private static final int MOST_WORDS = 12;
     private static final int MESSAGE_WORDS = 3;
@@ -83,12 +89,8 @@ final class Shapes {
             return "bulk";
         }
         int length = Math.min(head.length, HEAD_BYTES);
-        boolean isText = true;
-        for (int i = 0; i < length; i++) {
-            isText &= head[i] >= ' ' || head[i] == '\r' || head[i] == '\n';
-        }
         StringBuilder shape = new StringBuilder();
-        if (isText) {
+        if (isText(head)) {
             shape.append(words(new String(head, 0, length, ISO_8859_1), MESSAGE_WORDS));
         } else {
             for (int i = 0; i < Math.min(length, TAG_BYTES); i++) {
@@ -96,6 +98,25 @@ final class Shapes {
             }
         }
         return shape.append(" <").append(2L * Integer.highestOneBit(size)).toString().strip();
+    }
+
+    /// The command with which a message begins, or else only the order of its size.
+    static String classOfMessage(byte[] head, int size) {
+        if (size >= BULK_BYTES) {
+            return "bulk";
+        }
+        Matcher command = COMMAND.matcher(new String(head, ISO_8859_1));
+        return isText(head) && command.lookingAt()
+                ? command.group()
+                : "<" + Math.max(SMALLEST_CLASS_BYTES, 2 * Integer.highestOneBit(size));
+    }
+
+    static boolean isText(byte[] head) {
+        boolean isText = true;
+        for (int i = 0; i < Math.min(head.length, HEAD_BYTES); i++) {
+            isText &= head[i] >= ' ' || head[i] == '\r' || head[i] == '\n';
+        }
+        return isText;
     }
 
     private static String words(String text, int most) {

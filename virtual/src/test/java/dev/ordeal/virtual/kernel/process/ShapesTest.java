@@ -3,6 +3,9 @@ package dev.ordeal.virtual.kernel.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +46,31 @@ final class ShapesTest {
                         Shapes.ofMessage(
                                 "GET /keys/k17 HTTP/1.1\r\n".getBytes(StandardCharsets.UTF_8), 100))
                 .isEqualTo("GET keys HTTP <128");
+    }
+
+    @Test
+    void randomMessagesFallIntoEightClasses() {
+        Random random = new Random(1);
+        Set<String> classes = new HashSet<>();
+        for (int size = 8; size < 5_000; size++) {
+            byte[] head = new byte[Math.min(size, Shapes.HEAD_BYTES)];
+            random.nextBytes(head);
+            classes.add(Shapes.classOfMessage(head, size));
+        }
+        assertThat(classes)
+                .containsOnly("<32", "<64", "<128", "<256", "<512", "<1024", "<2048", "bulk");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PUB orders.xkqzw 5, PUB",
+        "set xkqzw 0 0 5, set",
+        "xkqzw, <32",
+        "{xkqzw: true}, <32"
+    })
+    void theClassOfATextIsItsCommand(String line, String expected) {
+        byte[] bytes = (line + "\r\n").getBytes(StandardCharsets.UTF_8);
+        assertThat(Shapes.classOfMessage(bytes, bytes.length)).isEqualTo(expected);
     }
 
     @ParameterizedTest

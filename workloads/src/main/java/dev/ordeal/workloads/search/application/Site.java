@@ -2,6 +2,7 @@ package dev.ordeal.workloads.search.application;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.virtual.protocol.CallEffect;
 import dev.ordeal.virtual.world.Event;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
@@ -66,7 +67,7 @@ public record Site(String service, String event) implements Serializable {
                 .collect(Collectors.toMap(NodeId::name, node -> services.of(node).name()));
     }
 
-    /// Messages that differ only in size are one site, and so are all answers to clients.
+    /// All answers to clients are one site, and so are texts that differ only in size.
     private static String name(Event event) {
         String kind = event.kind();
         if (kind.startsWith(Event.ANSWER + " ") && !event.decoded().startsWith(Event.CALL)) {
@@ -74,6 +75,9 @@ public record Site(String service, String event) implements Serializable {
         }
         if (!event.decoded().isEmpty()) {
             return event.decoded();
+        }
+        if (!event.group().isEmpty()) {
+            return event.group();
         }
         int size = kind.lastIndexOf(" <");
         return Event.isMessage(kind) && size > Event.SEND.length()
@@ -104,6 +108,8 @@ public record Site(String service, String event) implements Serializable {
 
     /// Whether it is known to change nothing, so that a fault there is less likely to matter.
     boolean onlyReads() {
-        return event.matches("(call|reply) (SELECT|SHOW|BEGIN|GET|HEAD)\\b.*");
+        String[] words = event.split(" ", 2);
+        return (words[0].equals(Event.CALL) || words[0].equals(Event.REPLY))
+                && Set.of(CallEffect.READ, CallEffect.BEGIN).contains(CallEffect.of(words[1]));
     }
 }

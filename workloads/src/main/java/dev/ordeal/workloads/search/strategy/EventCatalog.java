@@ -44,7 +44,7 @@ public final class EventCatalog {
 
     private List<String> group(String kind) {
         return switch (verb(kind)) {
-            case Event.SEND -> sends;
+            case Event.SEND, Event.CALL, Event.REPLY -> sends;
             case Event.ANSWER -> answers;
             case Event.LOG -> lines;
             default -> ofDisk;
