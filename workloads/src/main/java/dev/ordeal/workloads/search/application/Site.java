@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Where a fault can fall: at a kind of event of one service.
 ///
@@ -42,12 +43,16 @@ public record Site(String service, String event) implements Serializable {
         Set<List<String>> decodedLinks =
                 events.stream()
                         .filter(event -> Event.isMessage(event.decoded()))
-                        .map(event -> List.of(event.machine(), event.peer()))
+                        .flatMap(event ->
+                                Stream.of(
+                                        List.of(event.machine(), event.peer()),
+                                        List.of(event.peer(), event.machine())))
                         .collect(Collectors.toSet());
         Map<Site, Long> sites = new LinkedHashMap<>();
         for (Event event : events) {
             String service = serviceOf.get(event.machine());
-            // What has no name in a decoded protocol is a handshake, a poll or a part of a message.
+            // What has no name in a decoded protocol is a handshake, a poll, a delivery or a part
+            // of a message.
             boolean isNoise =
                     event.decoded().isEmpty()
                             && decodedLinks.contains(List.of(event.machine(), event.peer()));
