@@ -72,6 +72,7 @@ def reading_and_writing():
         check("preadv", fd, TO_OUT, 2, 1, show=text)
         check("preadv2", fd, TO_OUT, 2, 2, show=text)
     check("sendfile", writer, file, longs(2), 3)
+    check("sendfile", writer, file, longs(-1), 3)
     check("splice", reader, 0, file, longs(14), 99, show=content)
     check("copy_file_range", new("source"), longs(5), file, longs(0), 2, show=content)
     check("ftruncate", file, 4, show=content)
@@ -303,6 +304,9 @@ def timers():
     check("timer_delete", 99)
     check("setitimer", signal.ITIMER_REAL, longs(5, 6, 5000, 0), out, show=setting)
     check("getitimer", signal.ITIMER_REAL, out, show=setting)
+    for which in signal.ITIMER_VIRTUAL, signal.ITIMER_PROF, 3:
+        check("setitimer", which, longs(5, 0, 5000, 0), out, show=setting)
+        check("setitimer", which, longs(0, 0, 0, 0), out, show=setting)
     check("alarm", 0, show=lambda left: round(left, -3))
 
 
@@ -322,6 +326,7 @@ def signals():
         check(name, -1, mask, 8, show=lambda fd: (os.kill(pid, usr1), os.read(fd, 128)[0]))
     signal.signal(signal.SIGALRM, lambda *_: None)
     signal.setitimer(signal.ITIMER_REAL, 0.02, 0.02)
+    check("rt_sigaction", signal.SIGALRM, 0, out, 8, show=lambda _: written("q") > (1,))
     check("pause")
     check("rt_sigsuspend", mask, 8)
     signal.setitimer(signal.ITIMER_REAL, 0)
@@ -354,6 +359,8 @@ def machine():
     check("getcpu", out, show=lambda _: written("i")[0] in os.sched_getaffinity(0))
     size = check("sched_getaffinity", 0, 1024, out, show=lambda size: any(text(size)))
     check("sched_setaffinity", 0, size, text(size))
+    check("sched_setaffinity", 0, 8, longs(0))
+    check("sched_getaffinity", 1 << 22, 1024, out)
     limit = lambda _: written("2q")
     check("setrlimit", 7, longs(600, 500))
     check("setrlimit", 7, longs(500, 600))

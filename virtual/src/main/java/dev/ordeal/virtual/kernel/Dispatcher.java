@@ -38,6 +38,9 @@ import java.util.Objects;
 
 /// Does with the system calls of one program what the [SystemCallTable] says.
 final class Dispatcher {
+    /// More than a runtime needs to set the action of every signal.
+    private static final int LEAST_LOOP = 1_000;
+
     private static final Map<SystemCall, Row> ROWS = new EnumMap<>(SystemCall.class);
 
     static {
@@ -90,9 +93,16 @@ final class Dispatcher {
         return Objects.requireNonNull(ROWS.get(call)).inImage();
     }
 
-    static boolean isStep(SystemCall call) {
-        return !(treatment(call) instanceof Row.Simulated simulated
-                && simulated.cost() == Cost.NO_STEP);
+    static boolean isStep(LinuxThread thread) {
+        Cost cost =
+                treatment(thread.call) instanceof Row.Simulated simulated
+                        ? simulated.cost()
+                        : Cost.STEP;
+        return switch (cost) {
+            case STEP, DISK -> true;
+            case NO_STEP -> false;
+            case STEP_IN_LOOP -> thread.repetitions() > LEAST_LOOP;
+        };
     }
 
     Result dispatch(LinuxThread thread) {

@@ -1,7 +1,6 @@
 package dev.ordeal.virtual.kernel;
 
 import dev.ordeal.virtual.kernel.abi.Result;
-import dev.ordeal.virtual.kernel.abi.SystemCall;
 import dev.ordeal.virtual.kernel.host.HostException;
 import dev.ordeal.virtual.kernel.host.Launcher;
 import dev.ordeal.virtual.kernel.process.Batch;
@@ -121,7 +120,7 @@ public final class LinuxProgram extends Program {
     }
 
     @Override
-    protected boolean isStep(SystemCall call) {
-        return Dispatcher.isStep(call);
+    protected boolean isStep(LinuxThread thread) {
+        return Dispatcher.isStep(thread);
     }
 }

@@ -1,7 +1,9 @@
 package dev.ordeal.virtual.kernel;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
+import static dev.ordeal.virtual.kernel.abi.Errno.ESRCH;
 import static dev.ordeal.virtual.kernel.abi.Mount.MS_REMOUNT;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
@@ -15,9 +17,11 @@ import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Program;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.BitSet;
 
 /// What a program asks about its machine. That has one CPU, because one thread runs at a time.
 final class MachineCalls {
+    private static final int MAX_CPUS = 1024;
 
     private final Program program;
 
@@ -26,12 +30,24 @@ final class MachineCalls {
     }
 
     public Result sched_getaffinity(LinuxThread thread, int pid, long cpusetsize, long mask) {
+        if (!exists(pid)) {
+            return ESRCH;
+        }
         thread.memory().putLongs(mask, 1);
         return Result.of(Long.BYTES);
     }
 
-    public Result sched_setaffinity(LinuxThread thread) {
-        return OK;
+    /// Any processor will do: a program may have counted the real ones.
+    public Result sched_setaffinity(LinuxThread thread, int pid, long cpusetsize, long mask) {
+        if (!exists(pid)) {
+            return ESRCH;
+        }
+        byte[] cpus = thread.memory().bytes(mask, Math.clamp(cpusetsize, 0, MAX_CPUS / Byte.SIZE));
+        return BitSet.valueOf(cpus).isEmpty() ? EINVAL : OK;
+    }
+
+    private boolean exists(int tid) {
+        return tid == 0 || program.processes().withThread(tid) != null;
     }
 
     public Result getcpu(LinuxThread thread, long cpu, long node) {

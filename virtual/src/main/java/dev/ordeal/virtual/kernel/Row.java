@@ -34,7 +34,9 @@ record Row(Treatment treatment, String note, Treatment inImage) {
         /// A step, and the time of an access to the disk.
         DISK,
         /// Nothing: how often a program makes it depends on trifles, such as the length of a path.
-        NO_STEP
+        NO_STEP,
+        /// Nothing, unless a thread makes it again and again, so that time would stand still.
+        STEP_IN_LOOP
     }
 
     Row note(String limits) {

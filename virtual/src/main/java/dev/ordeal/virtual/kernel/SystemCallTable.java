@@ -137,7 +137,7 @@ final class SystemCallTable {
             case GETEUID -> notIntercepted().pretendedBy(CredentialCalls.class);
             case GETGID -> notIntercepted().pretendedBy(CredentialCalls.class);
             case GETGROUPS -> notIntercepted().pretendedBy(CredentialCalls.class);
-            case GETITIMER -> simulated(TimerCalls.class).note("only `ITIMER_REAL`");
+            case GETITIMER -> simulated(TimerCalls.class);
             case GETPEERNAME -> simulated(SocketCalls.class);
             case GETPGID -> notIntercepted();
             case GETPGRP -> notIntercepted();
@@ -313,7 +313,7 @@ final class SystemCallTable {
             case RMDIR -> simulated(NameCalls.class, Cost.DISK);
             case RSEQ ->
                     refusedByFilter(ENOSYS).note("it would tell which real CPU runs the thread");
-            case RT_SIGACTION -> notIntercepted();
+            case RT_SIGACTION -> simulated(SignalCalls.class, Cost.STEP_IN_LOOP);
             case RT_SIGPENDING -> passed();
             case RT_SIGPROCMASK -> notIntercepted();
             case RT_SIGQUEUEINFO -> simulated(SignalCalls.class);
@@ -353,7 +353,7 @@ final class SystemCallTable {
             case SETGID -> passed().pretendedBy(CredentialCalls.class);
             case SETGROUPS -> passed().pretendedBy(CredentialCalls.class);
             case SETHOSTNAME -> passed();
-            case SETITIMER -> simulated(TimerCalls.class).note("only `ITIMER_REAL`");
+            case SETITIMER -> simulated(TimerCalls.class);
             case SETNS -> simulated(ProcessCalls.class);
             case SETPGID -> passed();
             case SETPRIORITY -> passed();

@@ -13,6 +13,8 @@ public final class Clock {
     public static final int CLOCK_TAI = 11;
 
     public static final int ITIMER_REAL = 0;
+    public static final int ITIMER_VIRTUAL = 1;
+    public static final int ITIMER_PROF = 2;
 
     public static final int TIMER_ABSTIME = 1;
 

@@ -71,6 +71,9 @@ public final class CopyCalls {
     }
 
     private Result copy(LinuxThread thread, Side from, Side to, long most, boolean dontWait) {
+        if (isNegative(thread, from) || isNegative(thread, to)) {
+            return EINVAL;
+        }
         long size = Math.min(most, Iovec.MAX_RW_COUNT);
         if (from.in == null && to.in == null) {
             long there = Math.min(size, left(thread, from));
@@ -149,6 +152,10 @@ public final class CopyCalls {
         Linux.close(file);
         advance(thread, side, moved);
         return Result.ofRaw(moved);
+    }
+
+    private static boolean isNegative(LinuxThread thread, Side side) {
+        return side.place != 0 && position(thread, side) < 0;
     }
 
     /// Negative if the descriptor has it.

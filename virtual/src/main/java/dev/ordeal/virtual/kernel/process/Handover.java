@@ -90,7 +90,7 @@ final class Handover {
         LinuxThread caller = program.processes().thread(notifier.receive());
         if (caller != null) {
             caller.beginCall(notifier.last(caller.arguments));
-            if (!program.isStep(caller.call)) {
+            if (!program.isStep(caller)) {
                 caller.markAnswered();
                 notifier.answer(caller.notification, answerAside(caller));
             } else if (caller != running) {

@@ -15,7 +15,7 @@ import dev.ordeal.virtual.world.ProgramTimers;
 import java.util.List;
 
 /// A timer that a program reads (`timerfd`), or that sends a signal (`timer_create`, `setitimer`, `alarm`).
-public final class IntervalTimer extends FileDescription {
+public final class IntervalTimer extends FileDescription implements Itimer {
 
     private final Program program;
     private final int clock;
@@ -66,16 +66,18 @@ public final class IntervalTimer extends FileDescription {
         return OK;
     }
 
-    /// Sets it to a time from now on.
+    @Override
     public void set(long inNanos, long everyNanos) {
         this.everyNanos = everyNanos;
         expireAt(inNanos == 0 ? 0 : program.nanos() + inNanos);
     }
 
+    @Override
     public long left() {
         return at == 0 ? 0 : Math.max(1, at - program.nanos());
     }
 
+    @Override
     public long everyNanos() {
         return everyNanos;
     }

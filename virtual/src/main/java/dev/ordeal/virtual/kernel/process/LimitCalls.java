@@ -9,7 +9,6 @@ import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.process.Rlimit.Limit;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /// [Resource limits][Rlimit]. A process sees those of its simulated machine, and really has them as far as the host's hard limits allow.
 public final class LimitCalls {
@@ -23,7 +22,8 @@ public final class LimitCalls {
 
     public Result prlimit64(
             LinuxThread thread, int pid, int resource, long newLimit, long oldLimit) {
-        LinuxProcess process = pid == 0 ? thread.process : find(thread.process.program, pid);
+        LinuxProcess process =
+                pid == 0 ? thread.process : thread.process.program.processes().withThread(pid);
         if (process == null) {
             return ESRCH;
         }
@@ -52,14 +52,6 @@ public final class LimitCalls {
             thread.memory().putLongs(oldLimit, old.soft(), old.hard());
         }
         return OK;
-    }
-
-    /// The number may be that of any thread.
-    private static @Nullable LinuxProcess find(Program program, int pid) {
-        return program.namespace.alive().stream()
-                .filter(process -> process.pid == pid || process.thread(pid) != null)
-                .findFirst()
-                .orElse(null);
     }
 
     /// Returns false if the host does not let the supervisor change the real limit.

@@ -1,6 +1,8 @@
 package dev.ordeal.virtual.kernel.process;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGPROF;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGVTALRM;
 
 import dev.ordeal.virtual.kernel.fd.FdTable;
 import dev.ordeal.virtual.kernel.fd.FileDescription;
@@ -81,6 +83,8 @@ public final class LinuxProcess {
     boolean over;
     boolean isDumpable = true;
     public @Nullable IntervalTimer alarm;
+    public final CpuTimer virtualTimer = new CpuTimer(this, SIGVTALRM);
+    public final CpuTimer profilingTimer = new CpuTimer(this, SIGPROF);
 
     /// The regions of code that `Preparation` has seen.
     final Set<Long> scanned = new HashSet<>();

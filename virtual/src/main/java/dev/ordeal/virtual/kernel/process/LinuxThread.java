@@ -40,6 +40,7 @@ public final class LinuxThread extends Strand {
     long notification;
     public SystemCall call = SystemCall.UNKNOWN;
     private int callNumber;
+    private long repetitions;
     public final long[] arguments = new long[6];
 
     /// The address of the instruction after the call.
@@ -124,6 +125,8 @@ public final class LinuxThread extends Strand {
             countedUntil = process.program.nanos();
             process.program.timeSlice().take(this);
             countWork();
+            process.virtualTimer.expireIfDue();
+            process.profilingTimer.expireIfDue();
         }
     }
 
@@ -179,6 +182,7 @@ public final class LinuxThread extends Strand {
     /// It has made another call.
     void beginCall(SeccompNotifier.Notification made) {
         notification = made.id();
+        repetitions = made.number() == callNumber ? repetitions + 1 : 0;
         callNumber = made.number();
         call = SystemCall.of(callNumber);
         returnsTo = made.returnsTo();
@@ -239,6 +243,11 @@ public final class LinuxThread extends Strand {
     /// Whether a signal may have come since it made its call.
     boolean mayBeSignalled() {
         return signalsBeforeCall != process.signalsSent;
+    }
+
+    /// How often in a row it has made the same call before.
+    public long repetitions() {
+        return repetitions;
     }
 
     public long callsMade() {

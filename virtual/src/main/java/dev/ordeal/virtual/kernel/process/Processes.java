@@ -35,6 +35,14 @@ public final class Processes {
                 .orElse(null);
     }
 
+    /// The process with a thread that the program knows by this number.
+    public @Nullable LinuxProcess withThread(int tid) {
+        return program.namespace.alive().stream()
+                .filter(each -> each.pid == tid || each.thread(tid) != null)
+                .findFirst()
+                .orElse(null);
+    }
+
     boolean areSeveral() {
         return alive.size() > 1;
     }

@@ -11,7 +11,6 @@ import static dev.ordeal.virtual.kernel.abi.Result.OK;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGSTOP;
 
 import dev.ordeal.virtual.kernel.abi.Result;
-import dev.ordeal.virtual.kernel.abi.SystemCall;
 import dev.ordeal.virtual.kernel.fd.Console;
 import dev.ordeal.virtual.kernel.fd.FdTable;
 import dev.ordeal.virtual.kernel.fd.FileDescription;
@@ -169,8 +168,8 @@ public abstract class Program extends Node {
     /// Decides about the call that a thread has made.
     protected abstract Result dispatch(LinuxThread thread);
 
-    /// Whether a call takes a turn and virtual time. The others are answered at once.
-    protected abstract boolean isStep(SystemCall call);
+    /// Whether a thread's call takes a turn and virtual time. The others are answered at once.
+    protected abstract boolean isStep(LinuxThread thread);
 
     private List<String> arguments(Launch launch) {
         List<String> arguments = new ArrayList<>(List.of("-h", host.hostname()));

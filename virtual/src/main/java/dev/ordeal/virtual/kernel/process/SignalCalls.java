@@ -24,6 +24,10 @@ public final class SignalCalls {
         this.program = program;
     }
 
+    public Result rt_sigaction(LinuxThread thread) {
+        return BY_KERNEL;
+    }
+
     public Result pause(LinuxThread thread) {
         thread.onSignal = ERESTARTNOHAND;
         return BLOCKED;

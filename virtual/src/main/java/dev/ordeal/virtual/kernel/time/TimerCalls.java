@@ -1,7 +1,9 @@
 package dev.ordeal.virtual.kernel.time;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
+import static dev.ordeal.virtual.kernel.abi.Clock.ITIMER_PROF;
 import static dev.ordeal.virtual.kernel.abi.Clock.ITIMER_REAL;
+import static dev.ordeal.virtual.kernel.abi.Clock.ITIMER_VIRTUAL;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
 import static dev.ordeal.virtual.kernel.abi.Result.OK;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGALRM;
@@ -12,12 +14,14 @@ import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.Structs.Itimerval;
 import dev.ordeal.virtual.kernel.abi.Structs.Sigevent;
 import dev.ordeal.virtual.kernel.process.IntervalTimer;
+import dev.ordeal.virtual.kernel.process.Itimer;
 import dev.ordeal.virtual.kernel.process.LinuxProcess;
 import dev.ordeal.virtual.kernel.process.LinuxThread;
 import dev.ordeal.virtual.kernel.process.Program;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
-/// Timers: timerfds, POSIX timers, and the one that sends `SIGALRM`.
+/// Timers: timerfds, POSIX timers, and those of `setitimer`.
 public final class TimerCalls {
 
     private final Program program;
@@ -97,10 +101,11 @@ public final class TimerCalls {
     }
 
     public Result getitimer(LinuxThread thread, int which, long currValue) {
-        if (which != ITIMER_REAL) {
-            thread.logIgnored("a timer of CPU time, as profilers use");
-        } else if (currValue != 0) {
-            IntervalTimer timer = realTimer(thread.process);
+        Itimer timer = itimer(thread.process, which);
+        if (timer == null) {
+            return EINVAL;
+        }
+        if (currValue != 0) {
             thread.memory().putMicros(currValue + Itimerval.IT_INTERVAL, timer.everyNanos());
             thread.memory().putMicros(currValue + Itimerval.IT_VALUE, timer.left());
         }
@@ -112,10 +117,20 @@ public final class TimerCalls {
         long interval =
                 newValue == 0 ? 0 : thread.memory().micros(newValue + Itimerval.IT_INTERVAL);
         Result result = getitimer(thread, which, oldValue);
-        if (which == ITIMER_REAL) {
-            realTimer(thread.process).set(first, interval);
+        Itimer timer = itimer(thread.process, which);
+        if (timer != null) {
+            timer.set(first, interval);
         }
         return result;
+    }
+
+    private @Nullable Itimer itimer(LinuxProcess process, int which) {
+        return switch (which) {
+            case ITIMER_REAL -> realTimer(process);
+            case ITIMER_VIRTUAL -> process.virtualTimer;
+            case ITIMER_PROF -> process.profilingTimer;
+            default -> null;
+        };
     }
 
     private IntervalTimer realTimer(LinuxProcess process) {
