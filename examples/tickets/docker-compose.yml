@@ -14,6 +14,8 @@ services:
     image: tickets-postgres
     build: {context: ., target: postgres, args: [BASE_IMAGE]}
     restart: unless-stopped
+    # Without this limit, a client that vanishes within a transaction keeps its row locks for hours.
+    command: postgres -c idle_in_transaction_session_timeout=30s
     environment: {POSTGRES_USER: box, POSTGRES_PASSWORD: box}
     ports: ["127.0.0.1:15432:5432"]
     volumes: ["pgdata:/var/lib/postgresql/data"]
