@@ -3,7 +3,7 @@ const lines = require("node:fs").readFileSync(process.argv[2], "utf8").split("\n
 const events = (type, f) => lines.filter((event) => event.type === type && event.f === f);
 
 function violation(kind, sentence, ...evidence) {
-  console.log(JSON.stringify({ kind, sentence, operations: evidence.map((event) => event.index) }));
+  console.log(JSON.stringify({ kind, sentence, wait: false, operations: evidence.map((event) => event.index) }));
   process.exitCode = 1;
 }
 

@@ -16,7 +16,7 @@ operations:
       - {http: "POST /events/{event}/orders", keep: {order: /id}}
       - {http: "POST /orders/{order}/pay", ok: [202], refused: [409], twice: sometimes}
 checks:
-  one order for a seat: {no_rows: "select event_id, seat from box_order group by 1, 2 having count(*) > 1"}
-  all get paid: {no_rows: "select id from box_order where state = 'paying'"}
-  no order is lost: {each: buy, http: "GET /orders/{order}"}
+  one order for a seat: {no_rows: "select event_id, seat from box_order group by 1, 2 having count(*) > 1", wait: false}
+  all get paid: {no_rows: "select id from box_order where state = 'paying'", wait: true}
+  no order is lost: {each: buy, http: "GET /orders/{order}", wait: false}
   charged once: {unique: /order, in: charges}

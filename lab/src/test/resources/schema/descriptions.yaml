@@ -40,4 +40,5 @@ checks:
   no orphans: {no_rows: select id from orphans}
   stored: {each: order, http: "GET /orders/{value}"}
   charged once: {unique: /id, in: charges}
+  booked: {command: [python3, booked.py], wait: true}
   counted: {total: order, sql: select count(*) from orders}

@@ -16,11 +16,13 @@ static int count;
 #define EACH(o) for (Operation *o = operations; o < operations + count; o++)
 #define OF_KEY(o, other) EACH(o) if (equals(o->key, other->key))
 #define VIOLATED(kind, a, b, format, ...)                                                                       \
-    (printf("{\"kind\":\"%s\",\"operations\":[%d,%d],\"sentence\":\"" format "\"}\n", kind, a->began, b->began, \
-            __VA_ARGS__),                                                                                       \
+    (printf("{\"kind\":\"%s\",\"wait\":%s,\"operations\":[%d,%d],\"sentence\":\"" format "\"}\n", kind,         \
+            may_be_late(kind) ? "true" : "false", a->began, b->began, __VA_ARGS__),                             \
      exit(1))
 
 static bool equals(const char *a, const char *b) { return !strcmp(a, b); }
+
+static bool may_be_late(const char *kind) { return equals(kind, "lost") || equals(kind, "not booked"); }
 
 // Returns the value of a JSON field, without its quotes or brackets.
 static char *field(const char *line, const char *name) {

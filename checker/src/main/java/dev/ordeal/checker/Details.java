@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param keys the results of single keys, if each key was judged by itself
 /// @param overlooked sentences about what a valid verdict does not cover
 /// @param figures counts and lists for readers, in the form of JSON; no code depends on their names
+/// @param warnings sentences about a pass that the user may not want to count as one
 /// @param reason why the check is undecided; null if it is decided, or gave no reason. Read it with [Finding#undecidedReason]
 public record Details(
         @Nullable String model,
@@ -25,15 +26,17 @@ public record Details(
         List<KeyResult> keys,
         List<String> overlooked,
         Map<String, Object> figures,
+        List<String> warnings,
         @Nullable UndecidedReason reason) {
     public Details {
         engines = Collections.unmodifiableSortedMap(new TreeMap<>(engines));
         keys = List.copyOf(keys);
         overlooked = List.copyOf(overlooked);
+        warnings = List.copyOf(warnings);
         figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
     }
 
-    /// Details without a reason for being undecided.
+    /// Details without warnings, and without a reason for being undecided.
     public Details(
             @Nullable String model,
             SortedMap<String, Integer> engines,
@@ -41,10 +44,10 @@ public record Details(
             List<KeyResult> keys,
             List<String> overlooked,
             Map<String, Object> figures) {
-        this(model, engines, time, keys, overlooked, figures, null);
+        this(model, engines, time, keys, overlooked, figures, List.of(), null);
     }
 
-    /// Details without warnings about a valid verdict.
+    /// Details that also say nothing about what a valid verdict does not cover.
     public Details(
             @Nullable String model,
             SortedMap<String, Integer> engines,
@@ -66,6 +69,10 @@ public record Details(
     }
 
     Details withReason(@Nullable UndecidedReason other) {
-        return new Details(model, engines, time, keys, overlooked, figures, other);
+        return new Details(model, engines, time, keys, overlooked, figures, warnings, other);
+    }
+
+    Details withWarnings(List<String> others) {
+        return new Details(model, engines, time, keys, overlooked, figures, others, reason);
     }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.api.Internal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,11 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
     /// Whether it says that the history is linearizable, or is not.
     public boolean isAboutLinearizability() {
         return LinearizableCheck.isName(check);
+    }
+
+    @Internal
+    public Finding withWarnings(List<String> warnings) {
+        return new Finding(check, verdict, rules, details.withWarnings(warnings));
     }
 
     Finding with(Verdict other) {

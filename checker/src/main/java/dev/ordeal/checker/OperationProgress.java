@@ -12,9 +12,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
-/// [Progress] for operations whose meaning only the user knows: after healing each kind is answered again, and so is each operation of the end.
+/// [Progress] for operations whose meaning only the user knows: after healing each kind is answered again, and so is each operation of the
+/// end, and each key that was [probed][KeyProbe].
 ///
 /// Only a kind that had worked before can be a violation. One that never did is more likely described wrongly.
 final class OperationProgress {
@@ -22,26 +25,39 @@ final class OperationProgress {
 
     private static final int SHOWN = 3;
 
+    /// A recovery that takes longer gets a warning.
+    private static final long SLOW_NANOS = 60_000_000_000L;
+
+    /// The faults after which one end of a connection does not learn that the other is gone.
+    private static final Set<String> VANISHING = Set.of("power:silent", "tcp:forget");
+
     private final RunRecord run;
     private final History history;
+    private final long healedNanos;
     private final List<Evidence> violated = new ArrayList<>();
     private final Set<String> open = new LinkedHashSet<>();
+
+    /// What was answered only after failed attempts, by the time since healing.
+    private final TreeMap<Long, String> recoveries = new TreeMap<>();
 
     OperationProgress(RunRecord run) {
         this.run = run;
         this.history = run.history();
-    }
-
-    Finding check() {
-        long healed =
+        this.healedNanos =
                 history.nemesis(NemesisEvent.FaultLifted.class)
                         .mapToLong(NemesisEvent::timeNanos)
                         .reduce(history.enteredNanos(RunPhase.HEAL), Math::max);
+    }
+
+    Finding check() {
         long finalPhase = history.enteredNanos(RunPhase.FINAL);
         Set<String> worked = new HashSet<>();
         Map<String, List<Operation>> tries = new LinkedHashMap<>();
         for (Operation operation : history.operations()) {
-            if (operation.invokedNanos() >= healed) {
+            if (operation.f().startsWith(Operation.OF_CHECK)) {
+                continue; // Their check knows which of them need an answer.
+            }
+            if (operation.invokedNanos() >= healedNanos) {
                 boolean byKey = operation.invokedNanos() >= finalPhase && operation.key() != null;
                 String what = operation.f() + (byKey ? " of " + operation.key() : "");
                 tries.computeIfAbsent(what, first -> new ArrayList<>()).add(operation);
@@ -52,41 +68,126 @@ final class OperationProgress {
         if (tries.isEmpty()) {
             open.add("no operation was tried after healing");
         }
-        tries.forEach((what, tried) -> {
-            if (tried.stream().noneMatch(OperationProgress::isAnswered)) {
-                unanswered(what, tried, worked.contains(tried.getFirst().f()));
-            }
-        });
+        tries.forEach((what, tried) -> judge(what, tried, worked.contains(tried.getFirst().f())));
+        KeyProbe.allIn(history).forEach(this::judge);
         return Finding.of(
-                NAME,
-                violated,
-                open.stream().limit(SHOWN).toList(),
-                "each kind of operation was answered after healing",
-                List.of(),
-                Map.of());
+                        NAME,
+                        withLikelyCause(),
+                        open.stream().limit(SHOWN).toList(),
+                        "each kind of operation was answered after healing",
+                        List.of(),
+                        Map.of())
+                .withWarnings(slowestRecovery().stream().toList());
     }
 
     static boolean isAnswered(Operation operation) {
         return operation.outcome() == Outcome.OK
                 || "mismatch".equals(operation.error())
-                || FlowErrors.isRefusal(operation.error())
+                || ErrorKind.of(operation.error()) == ErrorKind.REFUSED_HALFWAY
                 || TestCommands.hasFailed(operation);
+    }
+
+    private void judge(String what, List<Operation> tried, boolean hadWorked) {
+        Operation answered =
+                tried.stream().filter(OperationProgress::isAnswered).findFirst().orElse(null);
+        if (answered == null) {
+            unanswered(what, tried, hadWorked);
+        } else if (answered.index() != tried.getFirst().index()) {
+            recoveries.put(answered.invokedNanos() - healedNanos, what);
+        }
     }
 
     private void unanswered(String what, List<Operation> tried, boolean hadWorked) {
         // The runner may have given up on the very last one.
         String error = String.valueOf(tried.get(Math.max(0, tried.size() - 2)).error());
         long waited = tried.getLast().invokedNanos() - tried.getFirst().invokedNanos();
-        String sentence =
-                "\"%s\" did not succeed after healing, in %s: %s"
-                        .formatted(what, Descriptions.many(tried.size(), "attempt"), error);
-        if (FlowErrors.ofRequest(error).matches("(?s)(HTTP 4|SQLSTATE 23).*")) {
+        String sentence = sentence(what, tried.size(), error);
+        if (ErrorKind.of(error) == ErrorKind.REJECTED) {
             open.add(sentence + " (if that is a regular answer, list it under refused)");
         } else if (hadWorked && waited >= run.expectations().progressNanos() / 2) {
             List<Operation> last = tried.subList(Math.max(0, tried.size() - SHOWN), tried.size());
-            violated.add(new Evidence("", sentence, last.stream().map(Operation::index).toList()));
+            violated.add(
+                    new Evidence(
+                            "",
+                            sentence + afterWaiting(tried.getLast().invokedNanos()),
+                            last.stream().map(Operation::index).toList()));
         } else {
             open.add(sentence);
         }
+    }
+
+    private void judge(KeyProbe probe) {
+        String what = probe.operation() + " of " + probe.key();
+        if (probe.error() != null) {
+            violated.add(
+                    new Evidence(
+                            "",
+                            sentence(what, probe.attempts(), probe.error())
+                                    + afterWaiting(probe.timeNanos()),
+                            firstFailures(probe)));
+        } else if (probe.attempts() > 1) {
+            recoveries.put(probe.timeNanos() - healedNanos, what);
+        }
+    }
+
+    /// The first operations of the key after the last one that was answered. The cause is most likely among them.
+    private List<Integer> firstFailures(KeyProbe probe) {
+        List<Integer> failures = new ArrayList<>();
+        for (Operation operation : history.operations()) {
+            if (operation.f().equals(probe.operation()) && probe.key().equals(operation.key())) {
+                if (!isAnswered(operation)) {
+                    failures.add(operation.index());
+                } else {
+                    failures.clear();
+                }
+            }
+        }
+        return failures.stream().limit(SHOWN).toList();
+    }
+
+    private static String sentence(String what, int attempts, String error) {
+        return "\"%s\" did not succeed after healing, in %s: %s"
+                .formatted(what, Descriptions.many(attempts, "attempt"), error);
+    }
+
+    private String afterWaiting(long untilNanos) {
+        return " (after waiting " + Descriptions.length(untilNanos - healedNanos) + ")";
+    }
+
+    private Optional<String> slowestRecovery() {
+        return Optional.ofNullable(recoveries.lastEntry())
+                .filter(slowest -> slowest.getKey() > SLOW_NANOS)
+                .map(slowest ->
+                        "recovery was slow: \"%s\" was only answered %s after healing"
+                                .formatted(
+                                        slowest.getValue(), Descriptions.length(slowest.getKey())));
+    }
+
+    /// The violations, of which the first names the usual cause if a connection has vanished without a reset.
+    private List<Evidence> withLikelyCause() {
+        Optional<String> fault =
+                history.nemesis(NemesisEvent.FaultInjected.class)
+                        .map(NemesisEvent.FaultInjected::fault)
+                        .map(struck -> struck.kind() + ":" + struck.variant().split(":", 2)[0])
+                        .filter(VANISHING::contains)
+                        .findFirst();
+        if (violated.isEmpty() || fault.isEmpty()) {
+            return violated;
+        }
+        List<Evidence> explained = new ArrayList<>(violated);
+        Evidence first = violated.getFirst();
+        explained.set(
+                0,
+                new Evidence(
+                        first.kind(),
+                        first.sentence() + ". " + vanishedClient(fault.get()),
+                        first.operations()));
+        return explained;
+    }
+
+    private static String vanishedClient(String fault) {
+        return "A connection vanished without a reset. If it was in a transaction, the database still holds its locks: set"
+                + " idle_in_transaction_session_timeout in PostgreSQL, idle_transaction_timeout in MariaDB, or wait_timeout in MySQL."
+                + " If you accept this, write  tolerates: {\"%s\": false}".formatted(fault);
     }
 }

@@ -1,12 +1,18 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.api.Internal;
+
 /// Why a check is undecided. Code decides by this; the verdict's sentence is only for people.
+@Internal
 public enum UndecidedReason {
     /// The check read all that it needs, but the load left it nothing to compare.
     NOTHING_TO_CHECK,
 
     /// Work was missing when the check read, and the run ended before the time for that work was over.
     WORK_PENDING,
+
+    /// The same for a violation that does not look like missing work, of a check program without `wait`.
+    UNCLEAR_IF_LATE,
 
     /// Any other reason, such as a read without an answer, a time limit, or a check that is described wrongly.
     OTHER;

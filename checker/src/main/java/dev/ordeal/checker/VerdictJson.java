@@ -61,7 +61,15 @@ public final class VerdictJson {
 
     /// The details that are no figures.
     private static final Set<String> OTHER_DETAILS =
-            Set.of("model", "engine", "engines", "millis", "overlooked", "keys", REASON);
+            Set.of(
+                    "model",
+                    "engine",
+                    "engines",
+                    "millis",
+                    "overlooked",
+                    "keys",
+                    "warnings",
+                    REASON);
 
     private VerdictJson() {}
 
@@ -108,6 +116,9 @@ public final class VerdictJson {
         }
         if (!details.overlooked().isEmpty()) {
             node.set("overlooked", MAPPER.valueToTree(details.overlooked()));
+        }
+        if (!details.warnings().isEmpty()) {
+            node.set("warnings", MAPPER.valueToTree(details.warnings()));
         }
         if (details.reason() != null) {
             node.set(REASON, MAPPER.valueToTree(details.reason()));
@@ -239,6 +250,7 @@ public final class VerdictJson {
                 keys,
                 list(node.path("overlooked"), String[].class),
                 figures,
+                list(node.path("warnings"), String[].class),
                 MAPPER.convertValue(node.get(REASON), UndecidedReason.class));
     }
 

@@ -77,6 +77,45 @@ final class ApplicationChecksTest {
         assertThat(verdict(OperationProgress.NAME).label()).isEqualTo(verdict);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "HTTP 404 HTTP 500, REJECTED",
+        "'step 2, POST /pay: HTTP 503 HTTP 404', NOT_SERVED",
+        "'step 1, GET /form: timeout', NOT_SERVED",
+        "the session is not accepted: HTTP 401, REJECTED",
+        "HTTP 200 sold out, UNEXPECTED_RESPONSE",
+        "cannot keep order: no /id in HTTP 200, UNEXPECTED_RESPONSE",
+        "SQLSTATE 23505 duplicate key, REJECTED",
+        "SQLSTATE P0001 sold out, UNEXPECTED_RESPONSE",
+        "SQLSTATE 55P03 lock timeout, NOT_SERVED",
+        "HTTP 500 refused after a change: x, NOT_SERVED",
+        "timeout, OTHER"
+    })
+    void onlyTheCodesOfAnErrorDecideItsKind(String error, ErrorKind kind) {
+        assertThat(ErrorKind.of(error)).isEqualTo(kind);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"power, silent:web, true", "tcp, forget, true", "power, one, false"})
+    void aKeyThatStaysUnansweredIsAViolation(String kind, String variant, boolean namesLocks) {
+        ok("order", "k1");
+        NemesisEvent.FaultRef fault = new NemesisEvent.FaultRef(1, kind, kind, variant, "");
+        log.nemesis(
+                new NemesisEvent.FaultInjected(++now, fault, List.of("web"), List.of(), List.of()));
+        fails("order", "timeout", 1);
+        enter(RunPhase.HEAL);
+        ok("order", "k2");
+        log.nemesis(new KeyProbe(now + 700 * SECOND, "order", "k1", 9, "timeout").event());
+
+        Verdict.Violated violated = (Verdict.Violated) verdict(OperationProgress.NAME);
+        assertThat(violated.sentence())
+                .startsWith(
+                        "\"order of k1\" did not succeed after healing, in 9 attempts: timeout (after waiting 11 min)");
+        assertThat(violated.evidence().getFirst().operations()).containsExactly(1);
+        assertThat(violated.sentence().contains("idle_in_transaction_session_timeout"))
+                .isEqualTo(namesLocks);
+    }
+
     @Test
     void aKeyThatWasNotReadAtTheEndIsNotValid() {
         enter(RunPhase.HEAL);

@@ -2,6 +2,7 @@ package dev.ordeal.checker.declared;
 
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.UndecidedReason;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import java.time.Duration;
@@ -20,12 +21,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param where only rows count that have these texts at these JSON pointers
 /// @param waits whether missing work may still be done later
+/// @param statesWait whether the description says so; otherwise `waits` is the default
 public record DeclaredCheck(
         String name,
         Promise promise,
         Source source,
         SortedMap<String, String> where,
-        boolean waits) {
+        boolean waits,
+        boolean statesWait) {
     /// Begins the `f` of a check's reads.
     public static final String READ_PREFIX = Operation.OF_CHECK;
 
@@ -34,6 +37,16 @@ public record DeclaredCheck(
 
     public DeclaredCheck {
         where = Collections.unmodifiableSortedMap(new TreeMap<>(where));
+    }
+
+    /// A check whose description states `wait`.
+    public DeclaredCheck(
+            String name,
+            Promise promise,
+            Source source,
+            SortedMap<String, String> where,
+            boolean waits) {
+        this(name, promise, source, where, waits, true);
     }
 
     /// What the answer to the check's query or request depends on.
@@ -64,9 +77,12 @@ public record DeclaredCheck(
     ///
     /// @param patience how long after healing work may be late; zero: it may not
     public Finding judge(History history, Duration patience) {
-        Inspection inspection = new Inspection(this, history);
-        String valid = promise.inspect(inspection);
-        return inspection.finding(valid, waits ? patience : Duration.ZERO);
+        return judge(history, patience, EarlierResult.NONE);
+    }
+
+    @Internal
+    public Finding judge(History history, Duration patience, EarlierResult earlier) {
+        return new ReadRounds(this, history, earlier).finding(patience);
     }
 
     /// Whether a check has read all it needs, and is undecided only because the load did too little. That hides no violation.

@@ -91,6 +91,23 @@ public record Each(String operation) implements Promise {
                         refused == 0 ? "" : ", and none of " + refused + " that were not done");
     }
 
+    private static String absence(Operation call, Inspection.Answer answer, Inspection inspection) {
+        DeclaredCheck check = inspection.check;
+        List<String> wanted = inspection.wanted(identity(call, identifying(check)));
+        boolean wasFound =
+                inspection.hasPassedEarlier()
+                        || inspection
+                                .earlierAnswers(check.readFor(call, Cells.of(call)))
+                                .flatMap(earlier -> earlier.rows().stream())
+                                .anyMatch(row -> inspection.compared(row).equals(wanted));
+        if (wasFound) {
+            return " and found at first, but is gone at a later read" + Inspection.IF_ROWS_EXPIRE;
+        }
+        return answer.rows().isEmpty()
+                ? ", but was not found"
+                : ", but has no matching row in " + Cells.shown(answer.rows());
+    }
+
     private void lookUp(List<Operation> calls, Inspection.Answer answer, Inspection inspection) {
         Set<String> names = identifying(inspection.check);
         Map<List<String>, JsonNode> rows = new HashMap<>();
@@ -107,13 +124,9 @@ public record Each(String operation) implements Promise {
                                             operation + (names.isEmpty() ? "" : " with "),
                                             ""));
             if (call.outcome() == Outcome.OK && row == null) {
-                String found =
-                        answer.rows().isEmpty()
-                                ? "was not found"
-                                : "has no matching row in " + Cells.shown(answer.rows());
                 inspection.missing(
                         "lost",
-                        what + " was acknowledged, but " + found,
+                        () -> what + " was acknowledged" + absence(call, answer, inspection),
                         () -> Stream.of(call, answer.read()));
             } else if (call.outcome() == Outcome.FAILED && row != null) {
                 inspection.wrong(

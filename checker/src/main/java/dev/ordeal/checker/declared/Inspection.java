@@ -2,13 +2,9 @@ package dev.ordeal.checker.declared;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Evidence;
-import dev.ordeal.checker.Finding;
-import dev.ordeal.checker.UndecidedReason;
-import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -21,8 +17,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One check at work on one history: the answers to its reads, and what it has found so far.
+/// One check at work on one round of its reads: their answers, and what it has found so far.
 public final class Inspection {
+    /// Ends a sentence about something that an earlier read had found.
+    static final String IF_ROWS_EXPIRE = " (if rows may expire, add  wait: false  to the check)";
+
     /// Of pieces of evidence of one kind, and of operations for one row.
     private static final int MAX_SHOWN = 3;
 
@@ -32,11 +31,21 @@ public final class Inspection {
     /// The last attempt of each read, which is the answered one if there is any.
     private final Map<List<?>, Operation> attempts = new HashMap<>();
 
-    private final List<Evidence> wrong = new ArrayList<>();
-    private final List<Evidence> missing = new ArrayList<>();
-    private final List<String> doubts = new ArrayList<>();
-    private @Nullable String whyEmpty;
-    private long firstReadNanos = Long.MAX_VALUE;
+    private final List<Inspection> earlierRounds;
+    private final boolean hasPassedEarlierRun;
+
+    final List<Evidence> wrong = new ArrayList<>();
+    final List<Evidence> missing = new ArrayList<>();
+    final List<String> doubts = new ArrayList<>();
+
+    /// The doubts that come from reads without an answer.
+    final List<String> unread = new ArrayList<>();
+
+    @Nullable String whyEmpty;
+    long firstReadNanos = Long.MAX_VALUE;
+
+    /// The sentence for the case that nothing is wrong.
+    String valid = "";
 
     /// The rows of an answered read or operation.
     record Answer(Operation read, List<JsonNode> rows) {
@@ -45,16 +54,34 @@ public final class Inspection {
         }
     }
 
-    Inspection(DeclaredCheck check, History history) {
+    private Inspection(
+            DeclaredCheck check,
+            History history,
+            List<Inspection> earlierRounds,
+            boolean hasPassedEarlierRun) {
         this.check = check;
         this.history = history;
-        for (Operation read : named(history, DeclaredCheck.READ_PREFIX + check.name())) {
-            attempts.put(
+        this.earlierRounds = earlierRounds;
+        this.hasPassedEarlierRun = hasPassedEarlierRun;
+    }
+
+    /// Inspects one round of reads.
+    static Inspection of(
+            DeclaredCheck check,
+            History history,
+            List<Operation> reads,
+            List<Inspection> earlierRounds,
+            EarlierResult earlierRuns) {
+        Inspection round = new Inspection(check, history, earlierRounds, earlierRuns.hasPassed());
+        for (Operation read : reads) {
+            round.attempts.put(
                     Arrays.asList(
                             read.key(), Objects.requireNonNullElse(read.argument(), Map.of())),
                     read);
-            firstReadNanos = Math.min(firstReadNanos, read.invokedNanos());
+            round.firstReadNanos = Math.min(round.firstReadNanos, read.invokedNanos());
         }
+        round.valid = check.promise().inspect(round);
+        return round;
     }
 
     static List<Operation> named(History history, String f) {
@@ -66,16 +93,35 @@ public final class Inspection {
 
     /// Empty if the read got no answer. The check is then undecided at best.
     Optional<Answer> answer(DeclaredCheck.Read read) {
-        Operation attempt = attempts.get(Arrays.asList(read.key(), read.values()));
-        if (attempt == null || attempt.outcome() != Outcome.OK) {
-            undecided(
-                    "could not read: "
-                            + (attempt == null || attempt.error() == null
-                                    ? "the run ended before"
-                                    : attempt.error()));
-            return Optional.empty();
+        Optional<Answer> answer = answerIfAny(read);
+        if (answer.isEmpty()) {
+            String why = attempt(read).map(Operation::error).orElse("the run ended before");
+            unread.add("could not read: " + why);
+            undecided(unread.getLast());
         }
-        return Optional.of(new Answer(attempt, Cells.rows(attempt.result())));
+        return answer;
+    }
+
+    private Optional<Operation> attempt(DeclaredCheck.Read read) {
+        return Optional.ofNullable(attempts.get(Arrays.asList(read.key(), read.values())));
+    }
+
+    Optional<Answer> answerIfAny(DeclaredCheck.Read read) {
+        return attempt(read)
+                .filter(attempt -> attempt.outcome() == Outcome.OK)
+                .map(attempt -> new Answer(attempt, Cells.rows(attempt.result())));
+    }
+
+    /// The answers that the same read got in earlier rounds.
+    Stream<Answer> earlierAnswers(DeclaredCheck.Read read) {
+        return earlierRounds.stream().flatMap(round -> round.answerIfAny(read).stream());
+    }
+
+    /// Whether nothing was missing at an earlier read, so that what is missing now has vanished.
+    boolean hasPassedEarlier() {
+        return hasPassedEarlierRun
+                || earlierRounds.stream()
+                        .anyMatch(round -> round.missing.isEmpty() && round.doubts.isEmpty());
     }
 
     /// The answers to all reads, with the rows that `where` selects.
@@ -126,24 +172,24 @@ public final class Inspection {
 
     /// Reports what no later work can excuse.
     void wrong(String kind, String sentence, Supplier<Stream<Operation>> operations) {
-        report(wrong, kind, sentence, operations);
+        report(wrong, kind, () -> sentence, operations);
     }
 
-    /// Reports work that was not done when the check read.
-    void missing(String kind, String sentence, Supplier<Stream<Operation>> operations) {
+    /// Reports work that was not done when the check read. Only the first few pieces of evidence are made.
+    void missing(String kind, Supplier<String> sentence, Supplier<Stream<Operation>> operations) {
         report(missing, kind, sentence, operations);
     }
 
     private void report(
             List<Evidence> evidence,
             String kind,
-            String sentence,
+            Supplier<String> sentence,
             Supplier<Stream<Operation>> operations) {
         if (evidence.size() < MAX_SHOWN) {
             evidence.add(
                     new Evidence(
                             kind,
-                            check.name() + ": " + sentence,
+                            check.name() + ": " + sentence.get(),
                             operations.get().map(Operation::index).distinct().toList()));
         }
     }
@@ -159,29 +205,5 @@ public final class Inspection {
     /// The operations whose values a row has. They illustrate a violation, and decide nothing.
     Stream<Operation> originsOf(JsonNode row, String query) {
         return RowOrigins.of(row, query, history).limit(MAX_SHOWN);
-    }
-
-    private Finding withoutEvidence(String valid) {
-        String name = check.name();
-        if (!doubts.isEmpty()) {
-            return new Finding(
-                    name, new Verdict.Undecided(name + ": " + doubts.getFirst()), Map.of());
-        }
-        if (whyEmpty != null) {
-            return Finding.undecided(
-                    name,
-                    UndecidedReason.NOTHING_TO_CHECK,
-                    new Verdict.Undecided(name + " had nothing to check: " + whyEmpty));
-        }
-        return new Finding(name, new Verdict.Valid(valid), Map.of());
-    }
-
-    Finding finding(String valid, Duration patience) {
-        List<Evidence> evidence = Stream.concat(wrong.stream(), missing.stream()).toList();
-        if (evidence.isEmpty()) {
-            return withoutEvidence(valid);
-        }
-        return new LateWork(history, firstReadNanos, patience)
-                .finding(check.name(), evidence, missing::contains);
     }
 }

@@ -6,6 +6,7 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Printable;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Late is not lost: work that a read misses is a violation only if the system had its whole time for it. Until then the finding is
 /// [pending][#pending], which is undecided, and tells whoever runs the plan to wait longer.
@@ -35,10 +37,7 @@ public record LateWork(History history, long readNanos, Duration patience) {
         List<Evidence> proven =
                 isOverdue ? evidence : evidence.stream().filter(isMissingWork.negate()).toList();
         if (proven.isEmpty()) {
-            return Finding.undecided(
-                    check,
-                    UndecidedReason.WORK_PENDING,
-                    new Verdict.Undecided(PENDING + evidence.getFirst().sentence(), evidence));
+            return pending(check, UndecidedReason.WORK_PENDING, evidence);
         }
         String sentence = proven.getFirst().sentence();
         if (!patience.isZero() && isMissingWork.test(proven.getFirst())) {
@@ -52,10 +51,20 @@ public record LateWork(History history, long readNanos, Duration patience) {
         return new Finding(check, new Verdict.Violated(sentence, proven), rules, Map.of());
     }
 
+    /// The finding that asks for a longer wait.
+    @Internal
+    public static Finding pending(String check, UndecidedReason reason, List<Evidence> missing) {
+        return Finding.undecided(
+                check,
+                reason,
+                new Verdict.Undecided(PENDING + missing.getFirst().sentence(), missing));
+    }
+
     /// The last operation before the final phase is one of those that found the system healed.
     private long quietSinceNanos() {
         long finalPhase = history.enteredNanos(RunPhase.FINAL);
         return IntStream.range(0, history.size())
+                .filter(index -> !history.f(index).startsWith(DeclaredCheck.READ_PREFIX))
                 .mapToLong(history::invokedNanos)
                 .filter(nanos -> nanos < finalPhase)
                 .reduce(history.enteredNanos(RunPhase.HEAL), Math::max);
@@ -67,10 +76,16 @@ public record LateWork(History history, long readNanos, Duration patience) {
             return Optional.empty();
         }
         return findings.stream()
-                .filter(finding -> finding.isUndecidedBecause(UndecidedReason.WORK_PENDING))
-                .map(finding -> ((Verdict.Undecided) finding.verdict()).progress())
-                .map(missing -> missing.getFirst().sentence())
+                .filter(finding ->
+                        finding.isUndecidedBecause(UndecidedReason.WORK_PENDING)
+                                || finding.isUndecidedBecause(UndecidedReason.UNCLEAR_IF_LATE))
+                .map(LateWork::awaited)
                 .findFirst();
+    }
+
+    /// What a [pending][#pending] finding waits for.
+    static String awaited(Finding finding) {
+        return ((Verdict.Undecided) finding.verdict()).progress().getFirst().sentence();
     }
 
     /// Says how late work was.
@@ -79,15 +94,30 @@ public record LateWork(History history, long readNanos, Duration patience) {
                 .formatted(inWords(waited), inWords(missedAfter), missing);
     }
 
-    /// The event that keeps such a note in the history.
+    /// Says why a run read again although nothing was missing.
+    @Internal
+    public static String noteOfLateRead(Duration waited) {
+        return "read again %s after healing, because a duplicate may come late"
+                .formatted(inWords(waited));
+    }
+
+    /// The event that keeps such a note in the history. It also separates two rounds of reads.
     public static NemesisEvent event(long timeNanos, String note) {
         return new NemesisEvent.Foreign(timeNanos, WAITED, Map.of("sentence", note));
     }
 
+    static List<Long> endsOfWaits(History history) {
+        return waits(history).map(NemesisEvent::timeNanos).toList();
+    }
+
+    private static Stream<NemesisEvent.Foreign> waits(History history) {
+        return history.nemesis(NemesisEvent.Foreign.class)
+                .filter(event -> event.f().equals(WAITED));
+    }
+
     /// The note about the last wait of a run.
     public static Optional<String> noteIn(History history) {
-        return history.nemesis(NemesisEvent.Foreign.class)
-                .filter(event -> event.f().equals(WAITED))
+        return waits(history)
                 .map(event -> Printable.line(String.valueOf(event.value().get("sentence"))))
                 .reduce((earlier, later) -> later);
     }

@@ -19,11 +19,12 @@ public record NoRows(String query) implements Promise {
             if (!rows.isEmpty()) {
                 inspection.missing(
                         inspection.check.name(),
-                        "the query found %s%s: %s"
-                                .formatted(
-                                        Cells.rowCount(rows.size()),
-                                        answer.ofKey(),
-                                        Cells.shown(rows)),
+                        () ->
+                                "the query found %s%s: %s"
+                                        .formatted(
+                                                Cells.rowCount(rows.size()),
+                                                answer.ofKey(),
+                                                Cells.shown(rows)),
                         () ->
                                 Stream.concat(
                                         inspection.originsOf(rows.getFirst(), query),

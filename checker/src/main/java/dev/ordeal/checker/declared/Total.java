@@ -134,7 +134,11 @@ public record Total(
                                 calls.stream().skip(Math.max(0, calls.size() - SHOWN)),
                                 Stream.of(answer.read()));
         if (whileWorking.contains(total)) {
-            inspection.missing(kind, sentence, shown);
+            String change =
+                    inspection.hasPassedEarlier()
+                            ? "; it was right at an earlier read" + Inspection.IF_ROWS_EXPIRE
+                            : "";
+            inspection.missing(kind, () -> sentence + change, shown);
         } else {
             inspection.wrong(kind, sentence, shown);
         }

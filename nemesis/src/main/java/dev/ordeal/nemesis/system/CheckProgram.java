@@ -10,8 +10,13 @@ import org.jspecify.annotations.Nullable;
 /// @param name as in the verdict
 /// @param folder in which it runs
 /// @param oldForm null if no client program gives the answers
+/// @param waits whether what it reports may only be late; null if the description does not say
 public record CheckProgram(
-        String name, List<String> command, Path folder, @Nullable OldForm oldForm) {
+        String name,
+        List<String> command,
+        Path folder,
+        @Nullable OldForm oldForm,
+        @Nullable Boolean waits) {
     /// Up to release e6e91d45, the history had each object that a client program answered as a text with its JSON. A check that crashes
     /// may have been written for that form.
     ///
@@ -26,6 +31,10 @@ public record CheckProgram(
 
     public CheckProgram(String name, List<String> command, Path folder) {
         this(name, command, folder, null);
+    }
+
+    public CheckProgram(String name, List<String> command, Path folder, @Nullable OldForm oldForm) {
+        this(name, command, folder, oldForm, null);
     }
 
     public CheckProgram {

@@ -45,10 +45,11 @@ final class Findings {
                 && !judgement.violated().isEmpty();
     }
 
-    /// What of the plan was hardly tried, each in a sentence; empty for a run that tried most of it.
+    /// The warnings of the checks, and what of the plan was hardly tried, each in a sentence.
     static List<String> weaknesses(Judgement judgement) {
         List<String> weak = new ArrayList<>();
         for (Finding finding : judgement.findings()) {
+            weak.addAll(finding.details().warnings());
             Map<String, Object> figures = finding.details().figures();
             if (figures.get("arrivals") instanceof Integer planned
                     && figures.get("missedArrivals") instanceof Integer missed

@@ -58,7 +58,7 @@ final class CheckReader {
         if (kinds.size() != 1) {
             checks.problem(
                     name,
-                    "a check must be a command such as [python3, stock.py], or have exactly one of no_rows, each, unique and total");
+                    "a check must be a command such as [python3, stock.py], or have exactly one of no_rows, each, unique, total and command");
             return Optional.empty();
         }
         if (Stream.of(NO_ROWS, "sql", "http", "in").filter(check::has).count() != 1) {
@@ -88,9 +88,16 @@ final class CheckReader {
         }
         boolean findsDuplicates =
                 promise instanceof NoRows(String query) && FINDS_DUPLICATES.matcher(query).find();
-        boolean waits = check.flag("wait").orElse(!findsDuplicates);
+        Optional<Boolean> waits = check.flag("wait");
         check.nothingElse();
-        return Optional.of(new DeclaredCheck(name, promise, source, new TreeMap<>(where), waits));
+        return Optional.of(
+                new DeclaredCheck(
+                        name,
+                        promise,
+                        source,
+                        new TreeMap<>(where),
+                        waits.orElse(!findsDuplicates),
+                        waits.isPresent()));
     }
 
     Optional<String> route() {

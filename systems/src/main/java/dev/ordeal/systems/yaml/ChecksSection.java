@@ -11,9 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/// The key `checks`: a list is the command of a program, and a map a [declared check][CheckReader].
+/// The key `checks`: a list or a map with `command` is a program, and any other map a [declared check][CheckReader].
 final class ChecksSection {
+    private static final String COMMAND = "command";
+
     final List<CheckProgram> programs = new ArrayList<>();
 
     /// For the reads that ask the stub of an outside service, its route.
@@ -36,16 +39,27 @@ final class ChecksSection {
                                     "there is already a check named %s: rename yours"
                                             .formatted(name));
                         }
-                        if (checks.isMap(name)) {
-                            readDeclared(checks, name, routes);
-                        } else {
-                            readProgram(checks, name, here);
-                        }
+                        readCheck(checks, name, here, routes);
                     }
                 });
     }
 
-    private void readProgram(Section checks, String name, Path here) {
+    private void readCheck(Section checks, String name, Path here, Set<String> routes) {
+        if (!checks.isMap(name)) {
+            addProgram(checks, name, checks.texts(name), null, here);
+            return;
+        }
+        Section check = checks.section(name).orElseThrow();
+        if (check.has(COMMAND)) {
+            addProgram(checks, name, check.texts(COMMAND), check.flag("wait").orElse(null), here);
+            check.nothingElse();
+        } else {
+            readDeclared(checks, name, routes);
+        }
+    }
+
+    private void addProgram(
+            Section checks, String name, List<String> command, @Nullable Boolean waits, Path here) {
         if (!name.matches("[a-z][a-z0-9-]*")) {
             checks.problem(
                     name,
@@ -55,9 +69,10 @@ final class ChecksSection {
         programs.add(
                 new CheckProgram(
                         name,
-                        Template.program(checks.texts(name)),
+                        Template.program(command),
                         here,
-                        OldChecks.form(file, load).orElse(null)));
+                        OldChecks.form(file, load).orElse(null),
+                        waits));
     }
 
     private void readDeclared(Section checks, String name, Set<String> routes) {

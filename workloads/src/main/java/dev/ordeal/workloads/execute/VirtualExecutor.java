@@ -3,7 +3,7 @@ package dev.ordeal.workloads.execute;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.bounds.Bounds;
-import dev.ordeal.checker.declared.LateWork;
+import dev.ordeal.checker.declared.EarlierResult;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.cluster.ClusterException;
@@ -11,7 +11,6 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
@@ -24,6 +23,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -38,16 +38,15 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
     @Override
     public Outcome run(Scenario plan) {
         SystemSecrets.register(plan.spec().system());
-        Outcome outcome = runOnce(plan);
-        return outcome.cut() == null
-                ? LateWork.pending(outcome.judgement().findings())
-                        .flatMap(missing -> Patience.longer(plan))
-                        .map(this::run)
-                        .orElse(outcome)
-                : outcome;
+        RunSeries series = new RunSeries(plan);
+        Outcome outcome;
+        do {
+            outcome = runOnce(series.current(), series.earlier());
+        } while (outcome.cut() == null && series.advance(outcome.judgement()));
+        return outcome;
     }
 
-    private Outcome runOnce(Scenario plan) {
+    private Outcome runOnce(Scenario plan, Map<String, EarlierResult> earlier) {
         SimulatedJvm jvm = SimulatedJvm.idleOrNew(LiveClusters.options(plan));
         try {
             Outcome.Cut cut = attempt(jvm, plan).orElse(null);
@@ -58,7 +57,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                                 case CANCELLED, OVER_LIMIT, FAILED -> jvm.hasBegunLoad();
                             };
             return hasHistory
-                    ? judge(jvm.lastTry(), plan, cut)
+                    ? judge(jvm.lastTry(), plan, earlier, cut)
                     : Outcome.empty(Objects.requireNonNull(cut));
         } finally {
             jvm.release();
@@ -103,7 +102,11 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
         return Failure.isUnanswered(failure) ? Outcome.Cause.UNANSWERED : Outcome.Cause.NOT_STARTED;
     }
 
-    private static Outcome judge(RunDirectory directory, Scenario plan, Outcome.@Nullable Cut cut) {
+    private static Outcome judge(
+            RunDirectory directory,
+            Scenario plan,
+            Map<String, EarlierResult> earlier,
+            Outcome.@Nullable Cut cut) {
         List<CheckProgram> programs = plan.spec().checkPrograms();
         // A user's check may take the missing final reads of a cut history for a loss.
         Scenario judged =
@@ -113,7 +116,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
         directory.write(
                 Session.facts(judged, 0, OffsetDateTime.now(ZoneId.systemDefault()), "", List.of())
                         .inSearch());
-        UserChecks.write(directory, plan);
+        UserChecks.write(directory, plan, earlier);
         RecordDigests.write(directory);
         RunRecord record = JudgedRun.record(directory);
         History history = record.history();

@@ -17,6 +17,7 @@ import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.RunInputs;
+import dev.ordeal.workloads.session.UserChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,8 @@ final class VirtualRecording {
         try (Cluster neverStarted = session.createCluster(new EventLoop())) {
             session.adaptTo(neverStarted, 0);
         }
+        RunSeries series = new RunSeries(session.plan());
+        session.replan(series.current());
         directory.publish();
         SimulatedJvm.Debugging debugging = session.debugging;
         RepeatedRun run =
@@ -55,29 +58,32 @@ final class VirtualRecording {
                         debugging == null
                                 ? SimulatedJvm.idleOrNew(options())
                                 : SimulatedJvm.start(options(), debugging));
-        return afterLateWork(run);
+        return toEndOf(series, run);
     }
 
-    /// While a check program misses nothing but work, runs the plan again with a longer pause before the operations of the end.
-    private JudgedRun afterLateWork(@Nullable RepeatedRun run) {
+    /// The record is that of the last run of the series.
+    private JudgedRun toEndOf(RunSeries series, @Nullable RepeatedRun run) {
         JudgedRun judged = judge();
         Scenario plan = session.plan();
-        Optional<String> missing = LateWork.pending(judged.judgement().findings());
-        Optional<Scenario> longer = Patience.longer(plan);
-        if (run == null || cancellation.isCancelled() || missing.isEmpty() || longer.isEmpty()) {
+        if (run == null || cancellation.isCancelled() || !series.advance(judged.judgement())) {
             return confirmed(run, judged);
         }
-        session.notes.accept(
-                "seed %s: the missing work may only be late, running again with a longer wait: %s"
-                        .formatted(plan.spec().seed(), missing.get()));
-        lateWork =
-                List.of(
-                        LateWork.note(
-                                longer.get().rules().settle(),
-                                Patience.settle(plan.spec(), plan.rules()),
-                                missing.get()));
-        session.replan(longer.get());
-        return afterLateWork(runIn(SimulatedJvm.idleOrNew(options())));
+        Scenario longer = series.current();
+        Optional<String> missing = LateWork.pending(judged.judgement().findings());
+        if (missing.isPresent()) {
+            session.notes.accept(
+                    "seed %s: the missing work may only be late, running again with a longer wait: %s"
+                            .formatted(plan.spec().seed(), missing.get()));
+            lateWork =
+                    List.of(
+                            LateWork.note(
+                                    longer.rules().settle(),
+                                    Patience.settle(plan.spec(), plan.rules()),
+                                    missing.get()));
+        }
+        session.replan(longer);
+        UserChecks.write(directory, longer, series.earlier());
+        return toEndOf(series, runIn(SimulatedJvm.idleOrNew(options())));
     }
 
     /// @return null if the run was cancelled or exceeded its limit, so that its record is cut

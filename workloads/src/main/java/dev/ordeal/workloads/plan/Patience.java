@@ -7,8 +7,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// How long after healing a run waits for work that the user's checks miss. Zero: not beyond `settle`.
-public record Patience(Duration ofDeclared, Duration ofPrograms) {
+/// How long after healing a run waits for what its checks miss.
+///
+/// @param ofDeclared and `ofPrograms`: for work that the user's checks miss; zero: not beyond `settle`
+/// @param ofProgress for the answers of an application; zero: not beyond the cluster's [usual limit][RunSpec.ClusterKind#healing]
+public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProgress) {
     /// Celery hands a job out again after an hour. It finds such jobs by polling, so a program's timers do not tell how long to wait.
     private static final Duration IN_VIRTUAL_TIME = Duration.ofMinutes(70);
 
@@ -41,7 +44,12 @@ public record Patience(Duration ofDeclared, Duration ofPrograms) {
                 checks.mayWait() && !checks.declared().isEmpty() ? bound : Duration.ZERO,
                 programsMayMissWork(spec) && (isVirtual || checks.lastOnlyRead())
                         ? bound
-                        : Duration.ZERO);
+                        : Duration.ZERO,
+                spec.workload()
+                        .own()
+                        .filter(own -> spec.testsApplication())
+                        .map(own -> checks.mayWait() ? bound : own.settle())
+                        .orElse(Duration.ZERO));
     }
 
     private static boolean programsMayMissWork(RunSpec spec) {
@@ -56,10 +64,17 @@ public record Patience(Duration ofDeclared, Duration ofPrograms) {
                         "check programs cannot wait for late work in real time, because an operation with  at: end  may change something: set settle, or use --cluster virtual")
                 .filter(why ->
                         programsMayMissWork(spec)
-                                && of(spec, RunRules.DEFAULT).ofPrograms.isZero());
+                                && of(spec, RunRules.DEFAULT).ofPrograms.isZero()
+                                && !spec.checkPrograms().stream()
+                                        .allMatch(
+                                                program -> Boolean.FALSE.equals(program.waits())));
     }
 
     public Duration longest() {
+        return Collections.max(List.of(ofWork(), ofProgress));
+    }
+
+    private Duration ofWork() {
         return Collections.max(List.of(ofDeclared, ofPrograms));
     }
 
@@ -71,14 +86,34 @@ public record Patience(Duration ofDeclared, Duration ofPrograms) {
                         .filter(own -> !own.last().isEmpty() || !own.checks().declared().isEmpty())
                         .map(OwnLoad::settle)
                         .orElse(Duration.ZERO);
-        Duration planned = Collections.min(List.of(rules.settle(), of(spec, rules).longest()));
-        return Collections.max(List.of(described, planned));
+        return rules.hasLegacyReads() || runsAgain(spec)
+                ? Collections.max(List.of(described, plannedWait(spec, rules)))
+                : described;
+    }
+
+    /// How long after healing a run reads once more although nothing is missing; zero: it does not.
+    public static Duration plannedWait(RunSpec spec, RunRules rules) {
+        return Collections.min(List.of(rules.settle(), of(spec, rules).ofWork()));
+    }
+
+    /// Whether a later read needs a run of its own.
+    private static boolean runsAgain(RunSpec spec) {
+        return spec.cluster().isVirtual() && programsMayMissWork(spec);
+    }
+
+    /// The same plan as it runs first: it reads soon after healing.
+    public static Scenario withoutPause(Scenario plan) {
+        return !plan.rules().settle().isZero()
+                        && !plan.rules().hasLegacyReads()
+                        && runsAgain(plan.spec())
+                ? plan.withRules(plan.rules().withSettle(Duration.ZERO))
+                : plan;
     }
 
     /// When to read again; empty if the time is over.
     public Optional<Duration> readAfter(Duration waited) {
         return READS.stream()
-                .filter(time -> time.compareTo(waited) > 0 && time.compareTo(longest()) <= 0)
+                .filter(time -> time.compareTo(waited) > 0 && time.compareTo(ofWork()) <= 0)
                 .findFirst();
     }
 
@@ -95,7 +130,7 @@ public record Patience(Duration ofDeclared, Duration ofPrograms) {
     /// The same plan with a short wait for late work, which is much cheaper to run; empty if its wait is short already.
     public static Optional<Scenario> shortened(Scenario plan) {
         Duration settle = Collections.min(List.of(plan.rules().settle(), IN_REAL_TIME));
-        return of(plan).longest().compareTo(IN_REAL_TIME) > 0
+        return plan.spec().finalChecks().mayWait() && of(plan).longest().compareTo(IN_REAL_TIME) > 0
                 ? Optional.of(plan.withRules(plan.rules().withSettle(settle).withImpatience(true)))
                 : Optional.empty();
     }
@@ -105,9 +140,9 @@ public record Patience(Duration ofDeclared, Duration ofPrograms) {
         return plan.withRules(plan.rules().withImpatience(false));
     }
 
-    /// A duplicate can come late too, so some tries of a search wait before they read.
+    /// A duplicate can come late too, so some tries of a search read again later.
     public static Scenario inTry(long index, Scenario plan) {
-        if ((index + 1) % TRIES_PER_WAIT != 0 || of(plan).longest().isZero()) {
+        if ((index + 1) % TRIES_PER_WAIT != 0 || of(plan).ofWork().isZero()) {
             return plan;
         }
         boolean isLongest = (index + 1) % TRIES_PER_LONGEST_WAIT == TRIES_PER_LONGEST_WAIT / 4;

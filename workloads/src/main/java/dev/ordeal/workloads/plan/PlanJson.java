@@ -50,6 +50,7 @@ import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
+import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.IOException;
@@ -72,11 +73,13 @@ public final class PlanJson {
 
     /// The oldest version that this class reads. It has no field for the system, and other names for the arguments of operations.
     /// Version 3 has no retries, no limits of sessions and files, no stragglers, and no strikes that wait for a moment. Version 4 has no
-    /// kind of disk, no timing and no triggers. Version 5 has no rules, and lists all demands. Version 6 has no date.
+    /// kind of disk, no timing and no triggers. Version 5 has no rules, and lists all demands. Version 6 has no date, and
+    /// its checks [read in another way][RunRules#hasLegacyReads].
     private static final int MIN_VERSION = 2;
 
     /// The rules that a plan has only if they differ from the default.
-    private static final List<String> OPTIONAL_RULES = List.of("settle", "isImpatient", "date");
+    private static final List<String> OPTIONAL_RULES =
+            List.of("settle", "isImpatient", "date", "hasLegacyReads");
 
     /// The settings of nodes that came with version 4.
     private static final List<String> ADDED = List.of("maxSessions", "segmentBytes");
@@ -424,6 +427,11 @@ public final class PlanJson {
         plan.putIfAbsent("rules", JSON.valueToTree(RunRules.DEFAULT));
         if (plan.path("rules") instanceof ObjectNode rules) {
             ObjectNode defaults = JSON.valueToTree(RunRules.DEFAULT);
+            String workload = plan.at("/spec/workload").asText();
+            if (plan.path("version").intValue() < 7
+                    && List.of(OwnLoad.OPERATIONS, OwnLoad.TESTS).contains(workload)) {
+                rules.put("hasLegacyReads", true);
+            }
             OPTIONAL_RULES.forEach(rule -> rules.putIfAbsent(rule, defaults.path(rule)));
         }
         if (plan.path("spec") instanceof ObjectNode spec) {

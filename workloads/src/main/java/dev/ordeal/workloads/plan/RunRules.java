@@ -18,13 +18,16 @@ import java.util.stream.Stream;
 /// @param settle a longer pause before the reads of the end, for a description that has no `settle`; zero: none
 /// @param isImpatient whether it waits for late work only as long as a run in real time; set while a plan is shrunk
 /// @param date the day on which a run in virtual time starts
+/// @param hasLegacyReads whether the user's checks read as in plans before version 7: only after the pause of `settle`, without lookups
+/// that such a plan did not have, and with only the last round in the history
 public record RunRules(
         List<String> ignoredChecks,
         List<String> allowedFailures,
         Duration startTimeout,
         Duration settle,
         boolean isImpatient,
-        LocalDate date) {
+        LocalDate date,
+        boolean hasLegacyReads) {
     public static final RunRules DEFAULT =
             new RunRules(List.of(), List.of(), ClusterSpec.START_TIMEOUT);
 
@@ -42,7 +45,8 @@ public record RunRules(
                 startTimeout,
                 Duration.ZERO,
                 false,
-                World.DEFAULT_DATE);
+                World.DEFAULT_DATE,
+                false);
     }
 
     /// Adds checks to the ignored ones.
@@ -53,7 +57,8 @@ public record RunRules(
                 startTimeout,
                 settle,
                 isImpatient,
-                date);
+                date,
+                hasLegacyReads);
     }
 
     /// Adds failures to the allowed ones.
@@ -64,15 +69,24 @@ public record RunRules(
                 startTimeout,
                 settle,
                 isImpatient,
-                date);
+                date,
+                hasLegacyReads);
     }
 
     public RunRules withStartTimeout(Duration timeout) {
-        return new RunRules(ignoredChecks, allowedFailures, timeout, settle, isImpatient, date);
+        return new RunRules(
+                ignoredChecks, allowedFailures, timeout, settle, isImpatient, date, hasLegacyReads);
     }
 
     public RunRules withSettle(Duration pause) {
-        return new RunRules(ignoredChecks, allowedFailures, startTimeout, pause, isImpatient, date);
+        return new RunRules(
+                ignoredChecks,
+                allowedFailures,
+                startTimeout,
+                pause,
+                isImpatient,
+                date,
+                hasLegacyReads);
     }
 
     /// The same rules with the date that the description of the system has today.
@@ -84,11 +98,24 @@ public record RunRules(
                         .flatMap(system -> RunPreferences.of(system).date())
                         .orElse(World.DEFAULT_DATE);
         return new RunRules(
-                ignoredChecks, allowedFailures, startTimeout, settle, isImpatient, described);
+                ignoredChecks,
+                allowedFailures,
+                startTimeout,
+                settle,
+                isImpatient,
+                described,
+                hasLegacyReads);
     }
 
     RunRules withImpatience(boolean impatient) {
-        return new RunRules(ignoredChecks, allowedFailures, startTimeout, settle, impatient, date);
+        return new RunRules(
+                ignoredChecks,
+                allowedFailures,
+                startTimeout,
+                settle,
+                impatient,
+                date,
+                hasLegacyReads);
     }
 
     private static List<String> union(List<String> first, List<String> second) {

@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.FinalChecks;
 import dev.ordeal.nemesis.system.FromImages;
+import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.RepeatedRequests;
@@ -318,6 +319,12 @@ public record RunSpec(
                         checkPrograms().stream().map(CheckProgram::name),
                         finalChecks().declared().stream().map(DeclaredCheck::name))
                 .toList();
+    }
+
+    /// Whether the system is an application: several services without a leader, or a single node with a load of its own.
+    public boolean testsApplication() {
+        return !(KnownSystems.named(system).orElse(null) instanceof Leadership)
+                && (services().all().size() > 1 || (nodes == 1 && workload.own().isPresent()));
     }
 
     public FinalChecks finalChecks() {

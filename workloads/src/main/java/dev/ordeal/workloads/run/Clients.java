@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.run;
 
 import dev.ordeal.checker.declared.DeclaredCheck;
-import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Connection;
@@ -9,7 +8,6 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.Scheduler;
-import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.plan.Retry;
 import dev.ordeal.workloads.plan.RunPlan;
@@ -57,6 +55,9 @@ final class Clients implements AutoCloseable {
     private final LastSeen seen = new LastSeen();
     final Retries retries;
 
+    /// Only of described operations and test commands.
+    final AnswerLog answers;
+
     /// The last failure of each node, for a message about a cluster that never worked.
     private final Map<NodeId, String> failures = new TreeMap<>();
 
@@ -71,6 +72,7 @@ final class Clients implements AutoCloseable {
         this.spec = spec;
         this.scheduler = cluster.scheduler();
         this.recorder = recorder;
+        this.answers = new AnswerLog(spec.workload());
         this.retries = new Retries(cluster, recorder, spec.timeout());
         boolean usesTemplates = spec.workload().own().filter(OwnLoad::usesTemplates).isPresent();
         this.nodes = usesTemplates ? cluster.nodes() : cluster.clientNodes();
@@ -123,7 +125,7 @@ final class Clients implements AutoCloseable {
 
     private void recordFlow(Map<String, @Nullable Object> flow) {
         if (open.stream().anyMatch(call -> Objects.equals(call.process, flow.get("process")))) {
-            recorder.add(now -> new NemesisEvent.Foreign(now, ClientSessions.FLOW, flow));
+            recorder.flow(flow);
         }
     }
 
@@ -183,7 +185,7 @@ final class Clients implements AutoCloseable {
         Operation operation = spec.workload().begin(planned, seen);
         Connection connection = slot.begin();
         Optional<OperationId> id = connection.identify(operation);
-        Call call = new Call(slot, slot.process(), operation, id, again, then);
+        Call call = new Call(slot, slot.process(), operation, scheduler.nanos(), id, again, then);
         open.add(call);
         recorder.invoke(call.process, operation, slot.node().name(), id);
         Consumer<Completion> onOutcome = outcome -> end(call, outcome);
@@ -232,6 +234,9 @@ final class Clients implements AutoCloseable {
                 unknown++;
                 failures.put(call.slot.node(), why);
             }
+        }
+        if (spec.workload().own().isPresent()) {
+            answers.add(call.operation, call.beganNanos, scheduler.nanos(), completion);
         }
         recorder.complete(call.process, call.operation, completion);
         call.slot.end(completion);
@@ -299,6 +304,7 @@ final class Clients implements AutoCloseable {
             ClientSlot slot,
             long process,
             Operation operation,
+            long beganNanos,
             Optional<OperationId> id,
             List<Retry> retries,
             Consumer<Completion> then) {}

@@ -5,11 +5,21 @@ import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.HistoryLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// The history so far, for checks that judge it before the run ends. It can hold back a round of reads until it is known to be the last one.
 public final class DraftHistory {
-    private record Line(Consumer<HistoryLog> event, boolean isOfRound) {}
+    /// What a line belongs to.
+    enum Part {
+        /// A phase, or an operation of the workload.
+        WORKLOAD,
+        CHECK_READ,
+        /// What happened to the nodes.
+        OTHER
+    }
+
+    private record Line(Consumer<HistoryLog> event, Part part) {}
 
     private final HistoryLog file;
     private final List<Line> lines = new ArrayList<>();
@@ -20,9 +30,8 @@ public final class DraftHistory {
         this.file = file;
     }
 
-    /// @param isOfRound whether it is dropped with a round of reads
-    void add(Consumer<HistoryLog> event, boolean isOfRound) {
-        lines.add(new Line(event, isOfRound));
+    void add(Consumer<HistoryLog> event, Part part) {
+        lines.add(new Line(event, part));
         if (!isHolding) {
             commit();
         }
@@ -39,9 +48,9 @@ public final class DraftHistory {
         }
     }
 
-    /// Drops the held reads. What happened to the nodes meanwhile stays.
-    void dropRound() {
-        lines.subList(written, lines.size()).removeIf(Line::isOfRound);
+    /// Drops these parts of the held lines, and writes the rest.
+    void drop(Set<Part> parts) {
+        lines.subList(written, lines.size()).removeIf(line -> parts.contains(line.part));
         commit();
     }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.run;
 
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.History;
@@ -11,13 +12,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The end of a run with checks of the user: it reads, and reads again later while the checks miss nothing but work. The history gets the
-/// last round, and a note for each earlier one.
+/// The end of a run with checks of the user: it reads, and reads again later while the checks miss nothing but work, or if the plan says
+/// so. The history gets all reads of declared checks, the operations of the end only from the last round, and a note for each wait.
 final class FinalRounds {
     private final Cluster cluster;
     private final Recorder recorder;
@@ -26,6 +28,8 @@ final class FinalRounds {
     private final List<DeclaredCheck> declared;
     private final List<String> ignored;
     private final Patience patience;
+    private final Duration plannedWait;
+    private final boolean keepsEarlierReads;
 
     /// Judges each round, which then includes the operations of the end; null: these run only once.
     private final @Nullable Function<DraftHistory, List<Finding>> programs;
@@ -44,6 +48,8 @@ final class FinalRounds {
         declared = plan.spec().finalChecks().declared();
         ignored = plan.rules().ignoredChecks();
         patience = Patience.of(plan);
+        plannedWait = Patience.plannedWait(plan.spec(), plan.rules());
+        keepsEarlierReads = !plan.rules().hasLegacyReads();
     }
 
     /// @param waited the pause since healing
@@ -74,16 +80,30 @@ final class FinalRounds {
     private CompletableFuture<Void> waitIfLate(
             Duration waited, Supplier<CompletableFuture<Void>> repeated) {
         Duration next = patience.readAfter(waited).orElse(null);
-        Optional<String> missing = next == null ? Optional.empty() : LateWork.pending(findings());
-        if (next == null || missing.isEmpty()) {
-            draft.commit();
-            return CompletableFuture.completedFuture(null);
+        List<Finding> findings = next == null ? List.of() : findings();
+        Optional<String> missing = LateWork.pending(findings);
+        if (next != null && missing.isPresent()) {
+            return roundAfter(waited, next, LateWork.note(next, waited, missing.get()), repeated);
         }
-        draft.dropRound();
+        if (waited.compareTo(plannedWait) < 0 && new Judgement(findings).violated().isEmpty()) {
+            return roundAfter(waited, plannedWait, LateWork.noteOfLateRead(plannedWait), repeated);
+        }
+        draft.commit();
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private CompletableFuture<Void> roundAfter(
+            Duration waited,
+            Duration next,
+            String note,
+            Supplier<CompletableFuture<Void>> repeated) {
+        draft.drop(
+                keepsEarlierReads
+                        ? Set.of(DraftHistory.Part.WORKLOAD)
+                        : Set.of(DraftHistory.Part.WORKLOAD, DraftHistory.Part.CHECK_READ));
         return sleep(cluster, next.minus(waited))
                 .thenCompose(later -> {
-                    recorder.add(
-                            now -> LateWork.event(now, LateWork.note(next, waited, missing.get())));
+                    recorder.add(now -> LateWork.event(now, note));
                     return round(next, repeated);
                 });
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run;
 
+import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
@@ -17,8 +18,11 @@ import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.ClientSessions;
+import dev.ordeal.workloads.run.DraftHistory.Part;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,6 +36,7 @@ final class Recorder {
     private final long originNanos;
     private @Nullable ViolationWatch watch;
     private @Nullable DraftHistory draft;
+    private boolean recordsOperations = true;
     private long lastNanos = Long.MIN_VALUE;
 
     /// @param originNanos the scheduler's time at time 0 of the history
@@ -52,15 +57,23 @@ final class Recorder {
         return draft;
     }
 
-    private void log(Consumer<HistoryLog> event) {
-        log(event, true);
+    /// Leaves all further operations out of the history. Call it while none is open.
+    void stopRecordingOperations() {
+        recordsOperations = false;
     }
 
-    private void log(Consumer<HistoryLog> event, boolean isOfRound) {
+    private void log(Operation operation, Consumer<HistoryLog> event) {
+        if (recordsOperations) {
+            boolean isOfCheck = operation.f().startsWith(DeclaredCheck.READ_PREFIX);
+            log(event, isOfCheck ? Part.CHECK_READ : Part.WORKLOAD);
+        }
+    }
+
+    private void log(Consumer<HistoryLog> event, Part part) {
         if (draft == null) {
             event.accept(history);
         } else {
-            draft.add(event, isOfRound);
+            draft.add(event, part);
         }
         if (watch != null) {
             watch.add(event);
@@ -68,7 +81,9 @@ final class Recorder {
     }
 
     private void nemesis(NemesisEvent event) {
-        log(it -> it.nemesis(event), event instanceof NemesisEvent.PhaseEntered);
+        log(
+                it -> it.nemesis(event),
+                event instanceof NemesisEvent.PhaseEntered ? Part.WORKLOAD : Part.OTHER);
     }
 
     /// @param event makes it from its time
@@ -90,22 +105,34 @@ final class Recorder {
         String session = id.map(OperationId::session).orElse(null);
         long sequence = id.map(OperationId::sequence).orElse(0L);
         String f = operation.f();
-        log(it -> it.invoke(now, process, f, operation.key(), value, node, session, sequence));
+        log(
+                operation,
+                it -> it.invoke(now, process, f, operation.key(), value, node, session, sequence));
     }
 
     void complete(long process, Operation operation, Completion completion) {
         long now = now();
         String f = operation.f();
         String key = operation.key();
-        log(it -> {
-            switch (completion) {
-                case Completion.Ok(var seen, long version) ->
-                        it.ok(now, process, f, key, seen, version);
-                case Completion.Refused(long version) -> it.mismatch(now, process, f, key, version);
-                case Completion.Failed(var why) -> it.fail(now, process, f, key, why);
-                case Completion.Unknown(var why) -> it.info(now, process, f, key, why);
-            }
-        });
+        log(
+                operation,
+                it -> {
+                    switch (completion) {
+                        case Completion.Ok(var seen, long version) ->
+                                it.ok(now, process, f, key, seen, version);
+                        case Completion.Refused(long version) ->
+                                it.mismatch(now, process, f, key, version);
+                        case Completion.Failed(var why) -> it.fail(now, process, f, key, why);
+                        case Completion.Unknown(var why) -> it.info(now, process, f, key, why);
+                    }
+                });
+    }
+
+    /// The requests of an open operation.
+    void flow(Map<String, @Nullable Object> requests) {
+        if (recordsOperations) {
+            add(now -> new NemesisEvent.Foreign(now, ClientSessions.FLOW, requests));
+        }
     }
 
     NemesisEvent.ViolationSeen violation(ViolationWatch.Seen seen) {

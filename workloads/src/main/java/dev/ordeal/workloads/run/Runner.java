@@ -29,6 +29,7 @@ import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.workload.DescribedWorkload;
 import dev.ordeal.workloads.workload.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +57,7 @@ import org.jspecify.annotations.Nullable;
 /// start    start the nodes; wait for a leader, and for answers to a change and a read
 /// load     begin operations and inject faults as planned
 /// heal     lift every fault; wait for answers to a read, and then to a change of its key
-/// final    read every key through several nodes; wait until all nodes have applied the same entries
+/// final    read every key through several nodes; probe the keys that owe an answer; wait until all nodes have applied the same entries
 /// end      close the clients
 /// ```
 ///
@@ -95,6 +96,14 @@ public final class Runner {
 
     /// The pause before the reads of the end.
     private Duration settle;
+
+    /// How long described operations may stay without an answer after healing; zero: only for the usual time limit.
+    private Duration recoveryTime = Duration.ZERO;
+
+    /// Null until the faults are healed, and for workloads without the check `progress of operations`.
+    private @Nullable ProgressProbes probes;
+
+    private boolean checksProgress;
 
     /// Null: no check of the user reads or waits within the run.
     private @Nullable FinalRounds finalRounds;
@@ -175,6 +184,8 @@ public final class Runner {
     public void readForChecksOf(
             Scenario scenario, @Nullable Function<DraftHistory, List<Finding>> programs) {
         settle = Patience.settle(spec, scenario.rules());
+        recoveryTime = Patience.of(scenario).ofProgress();
+        checksProgress = scenario.checks().contains(DescribedWorkload.PROGRESS_CHECK);
         if (programs != null || !spec.finalChecks().declared().isEmpty()) {
             finalRounds =
                     new FinalRounds(
@@ -227,9 +238,10 @@ public final class Runner {
         }
         return orCut(
                 load().thenCompose(loaded -> cluster.restart().exceptionally(this::cutBecauseOf))
-                        .thenCompose(
-                                restarted -> demand(patience(healingNanos()), healingNanos() / 2))
+                        .thenCompose(restarted -> awaitProgress())
                         .thenCompose(healed -> readBack())
+                        .thenCompose(
+                                read -> probes == null ? completedFuture(null) : probes.probeKeys())
                         .thenCompose(read -> agree(scheduler.nanos() + healingNanos()))
                         .thenCompose(agreed -> cluster.lookAtNodes())
                         .thenRun(this::end));
@@ -564,6 +576,17 @@ public final class Runner {
         return until(isOver, () -> round.test(scheduler.nanos()));
     }
 
+    private CompletableFuture<Void> awaitProgress() {
+        if (checksProgress && workload instanceof DescribedWorkload described) {
+            probes =
+                    new ProgressProbes(
+                            described, cluster, clients, recorder, recoveryTime, healingNanos());
+        }
+        return demand(patience(healingNanos()), healingNanos() / 2)
+                .thenCompose(answered ->
+                        answered || probes == null ? completedFuture(null) : probes.awaitKinds());
+    }
+
     private CompletableFuture<Void> readBack() {
         return until(patience(spec.operationTimeout().toNanos() + SECOND), clients::idle)
                 .thenCompose(idle -> settle())
@@ -576,9 +599,15 @@ public final class Runner {
 
     private CompletableFuture<Void> finalPhase() {
         enter(RunPhase.FINAL);
-        return until(
-                        patience(healingNanos()),
-                        templates == null ? finalReads()::advance : templates::advanceLast)
+        long began = scheduler.nanos();
+        BooleanSupplier reads = templates == null ? finalReads()::advance : templates::advanceLast;
+        long attemptNanos = spec.operationTimeout().toNanos() + SECOND;
+        return until(patience(healingNanos()), reads)
+                .thenCompose(answered ->
+                        answered || probes == null
+                                ? completedFuture(null)
+                                : probes.awaitFinalReads(
+                                        began, () -> until(patience(attemptNanos), reads)))
                 .thenRun(clients::giveUp);
     }
 

@@ -30,12 +30,28 @@ import java.util.stream.Stream;
 final class CheckOutput {
     private static final int MOST_OF_A_KIND = 3;
 
-    /// The usual words for what waiting must not excuse.
+    /// The usual words for what waiting should not excuse. They may also be part of the user's data.
     private static final Pattern NOT_LATE =
             Pattern.compile(
                     "(?i)stale|duplicate|twice|double|more than once|\\b([2-9]|[1-9]\\d+) times");
 
     private static final Pattern MISSING = Pattern.compile("(?i)\\b(lost|missing|never|not)\\b");
+
+    /// Whether a violation may be late work: by its `wait`, or else probably, by its words.
+    enum Lateness {
+        LATE,
+        PERMANENT,
+        PROBABLY_LATE,
+        PROBABLY_PERMANENT;
+
+        static Lateness stated(boolean isLate) {
+            return isLate ? LATE : PERMANENT;
+        }
+
+        static Lateness guessed(boolean isLate) {
+            return isLate ? PROBABLY_LATE : PROBABLY_PERMANENT;
+        }
+    }
 
     private final String check;
     private final List<String> lines;
@@ -80,24 +96,28 @@ final class CheckOutput {
     /// The evidence in its order, and for each piece whether later work may excuse it.
     ///
     /// @param file from which the history was read
-    Map<Evidence, Boolean> evidence(Path file, History history) throws IOException {
+    Map<Evidence, Lateness> evidence(Path file, History history) throws IOException {
         if (violations.isEmpty()) {
             return Map.of(
                     new Evidence(check, sentence().orElseThrow(), List.of()),
-                    !NOT_LATE.matcher(lines.getLast()).find());
+                    Lateness.guessed(!NOT_LATE.matcher(lines.getLast()).find()));
         }
         Map<String, Integer> byIndex = operationsByIndex(file, history);
 
         Map<List<?>, Integer> counts = new HashMap<>();
-        Map<Evidence, Boolean> isMissingWork = new LinkedHashMap<>();
+        Map<Evidence, Lateness> pieces = new LinkedHashMap<>();
         for (JsonNode violation : violations) {
             Evidence piece = evidence(violation, byIndex);
-            boolean waits = violation.path("wait").asBoolean(mayBeLate(violation, piece, history));
-            if (counts.merge(List.of(piece.kind(), waits), 1, Integer::sum) <= MOST_OF_A_KIND) {
-                isMissingWork.put(piece, waits);
+            boolean isLate = violation.path("wait").asBoolean(mayBeLate(violation, piece, history));
+            Lateness lateness =
+                    violation.hasNonNull("wait")
+                            ? Lateness.stated(isLate)
+                            : Lateness.guessed(isLate);
+            if (counts.merge(List.of(piece.kind(), lateness), 1, Integer::sum) <= MOST_OF_A_KIND) {
+                pieces.put(piece, lateness);
             }
         }
-        return isMissingWork;
+        return pieces;
     }
 
     /// Operations of the load that contradict each other stay wrong however long the run waits, unless they are a list of lost ones.

@@ -3,14 +3,11 @@ package dev.ordeal.workloads.session;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.ordeal.checker.Check;
-import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
-import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.OutputTail;
 import dev.ordeal.nemesis.process.ChildProcesses;
 import dev.ordeal.nemesis.system.CheckProgram;
@@ -31,9 +28,7 @@ import java.util.regex.Pattern;
 
 /// A check that a program of the user decides: exit code 0 is valid, 1 violated, 2 undecided, and what it prints [says why][CheckOutput]. Interpreters also
 /// end with 1 when a program crashes, but they say why on standard error; such an end decides nothing.
-///
-/// @param patience how long after healing work may be late
-record ProgramCheck(CheckProgram program, Path history, Duration patience) implements Check {
+record ProgramCheck(CheckProgram program, Path history, ProgramWait time) implements Check {
     /// The line that says why a program crashed. Node.js and Java print others after it.
     private static final Pattern CAUSE = Pattern.compile("^(\\S*(Error|Exception)\\b|panic:)");
 
@@ -90,19 +85,12 @@ record ProgramCheck(CheckProgram program, Path history, Duration patience) imple
                     output.namesOperations()
                             ? undecided(
                                     "named the operations of a violation, but ended with exit code 0 and not 1")
-                            : finding(new Verdict.Valid(sentence.orElse(name() + " holds"))));
+                            : time.passed(sentence.orElse(name() + " holds")));
         }
         if (exit.code() == 1
                 && sentence.isPresent()
                 && (exit.errors().isBlank() || output.namesOperations())) {
-            Map<Evidence, Boolean> isMissingWork = output.evidence(history, operations);
-            LateWork late =
-                    new LateWork(operations, operations.enteredNanos(RunPhase.FINAL), patience);
-            return Optional.of(
-                    late.finding(
-                            name(),
-                            List.copyOf(isMissingWork.keySet()),
-                            piece -> isMissingWork.getOrDefault(piece, false)));
+            return Optional.of(time.violated(output.evidence(history, operations), operations));
         }
         return exit.code() == 2
                 ? sentence.map(Verdict.Undecided::new).map(this::finding)

@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.KeyProbe;
 import dev.ordeal.checker.history.NemesisCodec;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
@@ -47,6 +49,9 @@ public record ReplayComparison(RunDirectory recorded, RunDirectory replayed) {
                 }
                 JsonNode event = event(was);
                 String process = event.path("process").asText();
+                if (isEnd(event) && event(is).path("f").asText().equals(KeyProbe.EVENT)) {
+                    return Optional.empty(); // Earlier releases did not probe keys.
+                }
                 if (!Objects.equals(was, is)
                         && (event.isMissingNode()
                                 || !event.equals(withoutNewerKeys(event(is), event)))) {
@@ -74,6 +79,10 @@ public record ReplayComparison(RunDirectory recorded, RunDirectory replayed) {
                     .forEach(value::remove);
         }
         return replayed;
+    }
+
+    private static boolean isEnd(JsonNode event) {
+        return event.at("/value/phase").asText().equals(RunPhase.END.toString());
     }
 
     private static JsonNode event(@Nullable String line) {

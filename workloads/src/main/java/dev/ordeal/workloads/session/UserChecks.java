@@ -9,6 +9,7 @@ import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.declared.DeclaredCheck;
+import dev.ordeal.checker.declared.EarlierResult;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.HistoryWriter;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +33,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param declared null in older records
 /// @param programsWaitSeconds and `declaredWaitSeconds`: the run's [Patience]
+/// @param waitsWhateverTheWords false in older records and for older plans, where the words of a program's violation decide
+/// @param earlier by the names of the checks; null in older records
 public record UserChecks(
         List<Stored> programs,
         @Nullable List<DeclaredCheck> declared,
         long programsWaitSeconds,
-        long declaredWaitSeconds) {
+        long declaredWaitSeconds,
+        boolean waitsWhateverTheWords,
+        @Nullable Map<String, EarlierResult> earlier) {
     private static final String FILE = "checks.json";
 
     /// @param mark of the name, the command and the folder
@@ -44,11 +50,18 @@ public record UserChecks(
             List<String> command,
             String folder,
             String mark,
-            CheckProgram.@Nullable OldForm oldForm) {
-        private static Stored of(CheckProgram program) {
+            CheckProgram.@Nullable OldForm oldForm,
+            @Nullable Boolean waits) {
+        static Stored of(CheckProgram program) {
             String folder = program.folder().toString();
             String mark = UserMark.of(text(program.name(), program.command(), folder));
-            return new Stored(program.name(), program.command(), folder, mark, program.oldForm());
+            return new Stored(
+                    program.name(),
+                    program.command(),
+                    folder,
+                    mark,
+                    program.oldForm(),
+                    program.waits());
         }
 
         private static byte[] text(String name, List<String> command, String folder) {
@@ -58,10 +71,18 @@ public record UserChecks(
                     .getBytes(UTF_8);
         }
 
-        private Check check(Path history, Duration patience) {
+        private Check check(Path history, UserChecks all) {
             if (UserMark.of(text(name, command, folder)).equals(mark)) {
-                CheckProgram program = new CheckProgram(name, command, Path.of(folder), oldForm);
-                return new ProgramCheck(program, history, patience);
+                CheckProgram program =
+                        new CheckProgram(name, command, Path.of(folder), oldForm, waits);
+                return new ProgramCheck(
+                        program,
+                        history,
+                        new ProgramWait(
+                                program,
+                                Duration.ofSeconds(all.programsWaitSeconds),
+                                all.earlierOf(name),
+                                !all.waitsWhateverTheWords));
             }
             String why =
                     "the check %s is a program of another user or machine, and was not run: to run it, type  %s %s  in %s"
@@ -72,25 +93,43 @@ public record UserChecks(
     }
 
     public static void write(RunDirectory directory, Scenario plan) {
-        RunSpec spec = plan.spec();
-        write(directory, spec.checkPrograms(), spec.finalChecks().declared(), Patience.of(plan));
+        write(directory, plan, Map.of());
     }
 
-    static void write(
-            RunDirectory directory,
-            List<CheckProgram> programs,
-            List<DeclaredCheck> declared,
-            Patience patience) {
-        if (!programs.isEmpty() || !declared.isEmpty()) {
-            List<Stored> stored = programs.stream().map(Stored::of).toList();
-            StoredJson.write(
-                    directory.path().resolve(FILE),
-                    new UserChecks(
-                            stored,
-                            declared,
-                            patience.ofPrograms().toSeconds(),
-                            patience.ofDeclared().toSeconds()));
+    /// Stores the checks for a later run of a plan.
+    ///
+    /// @param earlier what the checks made of earlier runs of the plan
+    public static void write(
+            RunDirectory directory, Scenario plan, Map<String, EarlierResult> earlier) {
+        RunSpec spec = plan.spec();
+        Patience patience = Patience.of(plan);
+        new UserChecks(
+                        spec.checkPrograms().stream().map(Stored::of).toList(),
+                        spec.finalChecks().declared(),
+                        patience.ofPrograms().toSeconds(),
+                        patience.ofDeclared().toSeconds(),
+                        !plan.rules().hasLegacyReads(),
+                        earlier)
+                .writeTo(directory);
+    }
+
+    void writeTo(RunDirectory directory) {
+        if (!programs.isEmpty() || declaredChecks().findAny().isPresent()) {
+            StoredJson.write(directory.path().resolve(FILE), this);
         }
+    }
+
+    private UserChecks after(List<Finding> findings) {
+        Map<String, EarlierResult> results = new TreeMap<>();
+        findings.forEach(
+                finding -> results.put(finding.check(), earlierOf(finding.check()).then(finding)));
+        return new UserChecks(
+                programs,
+                declared,
+                programsWaitSeconds,
+                declaredWaitSeconds,
+                waitsWhateverTheWords,
+                results);
     }
 
     private static Stream<UserChecks> read(RunDirectory directory) {
@@ -109,9 +148,14 @@ public record UserChecks(
                 .toList();
     }
 
+    private EarlierResult earlierOf(String check) {
+        return earlier == null
+                ? EarlierResult.NONE
+                : earlier.getOrDefault(check, EarlierResult.NONE);
+    }
+
     private Stream<Check> programChecks(Path history) {
-        return programs.stream()
-                .map(program -> program.check(history, Duration.ofSeconds(programsWaitSeconds)));
+        return programs.stream().map(program -> program.check(history, this));
     }
 
     private Stream<Check> declaredChecks() {
@@ -121,10 +165,14 @@ public record UserChecks(
                 .map(check ->
                         Check.of(
                                 check.name(),
-                                (record, bounds) -> check.judge(record.history(), patience)));
+                                (record, bounds) ->
+                                        check.judge(
+                                                record.history(),
+                                                patience,
+                                                earlierOf(check.name()))));
     }
 
-    /// Runs the programs of a run that has not ended yet.
+    /// Runs the programs of a run that has not ended yet, and stores their results for when they run again.
     ///
     /// @param draft writes the history so far
     public static List<Finding> runPrograms(RunDirectory directory, Consumer<HistoryLog> draft) {
@@ -134,10 +182,13 @@ public record UserChecks(
             RunRecord record =
                     new RunRecord(
                             Histories.readWritten(file), List.of(), List.of(), Expectations.none());
-            return read(directory)
-                    .flatMap(checks -> checks.programChecks(file))
-                    .map(check -> check.check(record, Bounds.defaults()))
-                    .toList();
+            UserChecks checks = read(directory).findFirst().orElseThrow();
+            List<Finding> findings =
+                    checks.programChecks(file)
+                            .map(check -> check.check(record, Bounds.defaults()))
+                            .toList();
+            checks.after(findings).writeTo(directory);
+            return findings;
         } finally {
             boolean unused = file.toFile().delete();
         }

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.FlowErrors;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.OwnLoad;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// @param keyCount the number of keys of that run
 public record DescribedWorkload(String name, @Nullable OwnLoad load, int keyCount)
         implements Workload {
+    @Internal public static final String PROGRESS_CHECK = "progress of operations";
+
     static Optional<Workload> named(String name) {
         return List.of(OwnLoad.OPERATIONS, OwnLoad.TESTS).contains(name)
                 ? Optional.of(new DescribedWorkload(name, null, 1))
@@ -56,9 +59,7 @@ public record DescribedWorkload(String name, @Nullable OwnLoad load, int keyCoun
         if (load != null && load.usesTemplates()) {
             return List.of("test commands"); // Their own last command tests the recovery.
         }
-        return areCommands()
-                ? List.of("test commands", "progress of operations")
-                : List.of("progress of operations");
+        return areCommands() ? List.of("test commands", PROGRESS_CHECK) : List.of(PROGRESS_CHECK);
     }
 
     @Override
@@ -126,6 +127,17 @@ public record DescribedWorkload(String name, @Nullable OwnLoad load, int keyCoun
         List<OwnLoad.Kind> kinds = own().orElseThrow().load();
         RandomGenerator random = new SplittableRandom(fresh.hashCode());
         return operation(kinds.get(random.nextInt(kinds.size())), key, fresh, random);
+    }
+
+    /// An operation of the load by its name.
+    @Internal
+    public Operation ofKind(String f, String key, String fresh) {
+        OwnLoad.Kind kind =
+                own().orElseThrow().load().stream()
+                        .filter(each -> each.name().equals(f))
+                        .findFirst()
+                        .orElseThrow();
+        return operation(kind, key, fresh, new SplittableRandom(fresh.hashCode()));
     }
 
     private Operation operation(

@@ -12,6 +12,7 @@ import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.declared.EarlierResult;
 import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.HistoryWriter;
@@ -19,7 +20,6 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.workloads.plan.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,7 +53,21 @@ final class ProgramCheckTest {
     }
 
     private void store(List<CheckProgram> programs) {
-        UserChecks.write(run, programs, List.of(), new Patience(Duration.ZERO, Duration.ZERO));
+        new UserChecks(
+                        programs.stream().map(UserChecks.Stored::of).toList(),
+                        List.of(),
+                        0,
+                        0,
+                        true,
+                        Map.of())
+                .writeTo(run);
+    }
+
+    private ProgramCheck withoutPatience(CheckProgram program) {
+        return new ProgramCheck(
+                program,
+                run.history(),
+                new ProgramWait(program, Duration.ZERO, EarlierResult.NONE, false));
     }
 
     private static Verdict judged(Check check, Duration limit) {
@@ -62,7 +77,7 @@ final class ProgramCheckTest {
     }
 
     private Verdict judged(String script) {
-        return judged(new ProgramCheck(program(script), run.history(), Duration.ZERO), LONG);
+        return judged(withoutPatience(program(script)), LONG);
     }
 
     @ParameterizedTest
@@ -108,10 +123,8 @@ final class ProgramCheckTest {
     void aProgramThatDoesNotEndIsEnded() throws IOException {
         Path pid = folder.resolve("pid");
         ProgramCheck check =
-                new ProgramCheck(
-                        program("echo $$ > pid.new; mv pid.new pid; exec tail -f /dev/null"),
-                        run.history(),
-                        Duration.ZERO);
+                withoutPatience(
+                        program("echo $$ > pid.new; mv pid.new pid; exec tail -f /dev/null"));
         Verdict verdict = judged(check, Duration.ofSeconds(2));
         assertThat(verdict.sentence()).contains("took longer than 2 s");
         long number = Long.parseLong(Files.readString(pid).strip());
@@ -121,7 +134,7 @@ final class ProgramCheckTest {
     @Test
     void aProgramThatIsNotThereDecidesNothing() {
         CheckProgram program = new CheckProgram("stock", List.of("no-such-program"), folder);
-        Verdict verdict = judged(new ProgramCheck(program, run.history(), Duration.ZERO), LONG);
+        Verdict verdict = judged(withoutPatience(program), LONG);
         assertThat(verdict).isInstanceOf(Verdict.Undecided.class);
         assertThat(verdict.sentence()).contains("stock (no-such-program)");
     }
@@ -170,11 +183,7 @@ final class ProgramCheckTest {
                         List.of(),
                         List.of("stock"),
                         Expectations.none());
-        Check check =
-                new ProgramCheck(
-                        program("cat found; echo deprecated >&2; exit 1"),
-                        run.history(),
-                        Duration.ZERO);
+        Check check = withoutPatience(program("cat found; echo deprecated >&2; exit 1"));
         assertThat(((Verdict.Violated) check.check(record, Bounds.defaults()).verdict()).evidence())
                 .containsExactly(
                         new Evidence("twice", "stock: sold twice", List.of(0, 2)),
@@ -190,18 +199,72 @@ final class ProgramCheckTest {
             delimiter = '|',
             textBlock =
                     """
-                    1   | undecided | order 7 has no payment
-                    120 | violated  | order 7 has no payment
-                    1   | undecided | {"sentence": "credited 0 times", "operations": [0, 6]}
-                    1   | violated  | {"sentence": "credited 2 times", "operations": [0, 6]}
-                    1   | violated  | {"sentence": "was 3", "kind": "stale", "operations": [0, 6]}
-                    1   | violated  | {"sentence": "overdrawn", "operations": [0, 2]}
-                    1   | undecided | {"sentence": "these are lost", "operations": [0, 2]}
-                    1   | violated  | {"sentence": "lost", "wait": false, "operations": [0, 6]}
-                    1   | undecided | {"sentence": "stale index", "wait": true}
+                    1   | undecided | undecided | order 7 has no payment
+                    120 | violated  | violated  | order 7 has no payment
+                    1   | undecided | violated  | no payment for the double room
+                    120 | violated  | violated  | no payment for the double room
+                    1   | undecided | undecided | {"sentence": "credited 0 times", "operations": [0, 6]}
+                    1   | undecided | violated  | {"sentence": "credited 2 times", "operations": [0, 6]}
+                    1   | undecided | violated  | {"sentence": "was 3", "kind": "stale", "operations": [0, 6]}
+                    1   | undecided | violated  | {"sentence": "overdrawn", "operations": [0, 2]}
+                    1   | undecided | undecided | {"sentence": "these are lost", "operations": [0, 2]}
+                    1   | violated  | violated  | {"sentence": "lost", "wait": false, "operations": [0, 6]}
+                    1   | undecided | undecided | {"sentence": "stale index", "wait": true}
                     """)
-    void onlyMissingWorkMayBeLate(int waitedSeconds, String label, String output)
+    void wordsDecideOnlyInOlderRecords(
+            int waitedSeconds, String label, String inOlderRecord, String output)
             throws IOException {
+        Finding finding = found(waitedSeconds, output, null, EarlierResult.NONE, false);
+        assertThat(finding.verdict().label()).isEqualTo(label);
+        assertThat(LateWork.pending(List.of(finding)).isPresent())
+                .isEqualTo(label.equals("undecided"));
+        assertThat(found(waitedSeconds, output, null, EarlierResult.NONE, true).verdict().label())
+                .isEqualTo(inOlderRecord);
+
+        VerdictJson.write(run.verdict(), new Judgement(List.of(finding)));
+        assertThat(VerdictJson.read(run.verdict()).findings()).containsExactly(finding);
+    }
+
+    /// The columns are `wait`, the output at the first read and after two minutes, and the result. No output is a pass.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                          | no single room | ''             | valid     | holds
+                          | no double room | ''             | undecided | sh], wait: true}
+                    true  | no double room | ''             | valid     | holds
+                          | no double room | no double room | violated  | (after waiting 2 min)
+                          | ''             | no single room | violated  | sh], wait: false}
+                    true  | ''             | no single room | violated  | sh], wait: false}
+                    false | ''             | no single room | valid     | does not wait
+                    false | ''             | paid twice     | undecided | "wait": false
+                    false | ''             | {"sentence": "paid twice", "wait": false} | violated | paid twice
+                    """)
+    void bothReadsCount(
+            @Nullable Boolean waits, String first, String later, String label, String words)
+            throws IOException {
+        EarlierResult earlier =
+                EarlierResult.NONE.then(found(1, first, waits, EarlierResult.NONE, false));
+        Verdict verdict = found(120, later, waits, earlier, false).verdict();
+        assertThat(verdict.label()).isEqualTo(label);
+        assertThat(verdict.sentence()).contains(words);
+    }
+
+    @Test
+    void aProgramThatDoesNotWaitIsViolatedAtOnce() throws IOException {
+        assertThat(found(1, "no payment", false, EarlierResult.NONE, false).verdict().label())
+                .isEqualTo("violated");
+    }
+
+    private Finding found(
+            int waitedSeconds,
+            String output,
+            @Nullable Boolean waits,
+            EarlierResult earlier,
+            boolean decidesByWords)
+            throws IOException {
+        Files.delete(run.history());
         long end = 10 + Duration.ofSeconds(waitedSeconds).toNanos();
         try (HistoryWriter history = new HistoryWriter(run.history())) {
             history.invoke(1, 0, "order", "k1", "api", null);
@@ -220,15 +283,15 @@ final class ProgramCheckTest {
                         List.of(),
                         List.of("stock"),
                         Expectations.none());
-        Finding finding =
-                new ProgramCheck(program("cat found; exit 1"), run.history(), Duration.ofMinutes(2))
-                        .check(record, Bounds.defaults());
-        assertThat(finding.verdict().label()).isEqualTo(label);
-        assertThat(LateWork.pending(List.of(finding)).isPresent())
-                .isEqualTo(label.equals("undecided"));
-
-        VerdictJson.write(run.verdict(), new Judgement(List.of(finding)));
-        assertThat(VerdictJson.read(run.verdict()).findings()).containsExactly(finding);
+        CheckProgram program =
+                new CheckProgram(
+                        "stock",
+                        program("cat found; test ! -s found").command(),
+                        folder,
+                        null,
+                        waits);
+        ProgramWait time = new ProgramWait(program, Duration.ofMinutes(2), earlier, decidesByWords);
+        return new ProgramCheck(program, run.history(), time).check(record, Bounds.defaults());
     }
 
     @Test

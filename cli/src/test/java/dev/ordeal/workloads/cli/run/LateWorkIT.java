@@ -1,10 +1,7 @@
 package dev.ordeal.workloads.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.ordeal.nemesis.jvm.LinuxCluster;
-import dev.ordeal.workloads.cli.Main;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
@@ -13,13 +10,9 @@ import dev.ordeal.workloads.triage.FaultClass;
 import dev.ordeal.workloads.triage.Shrunk;
 import dev.ordeal.workloads.triage.Triage;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,11 +37,6 @@ final class LateWorkIT {
     @TempDir private Path directory;
 
     private void describe(String delays, String rest) throws IOException {
-        assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
-        try (InputStream program =
-                Objects.requireNonNull(getClass().getResourceAsStream("jobs.py"))) {
-            Files.copy(program, directory.resolve("jobs.py"));
-        }
         String service =
                 """
                 name: jobs
@@ -58,26 +46,19 @@ final class LateWorkIT {
                 operations:
                   submit: {http: "POST /jobs/{value}"}
                 """;
-        Files.writeString(
-                directory.resolve("ordeal.yaml"), service.replace("DELAYS", delays) + rest);
+        new DescribedService(directory).write("jobs.py", service.replace("DELAYS", delays) + rest);
     }
 
     private String ordeal(int exitCode, String arguments) {
-        StringWriter printed = new StringWriter();
-        PrintWriter out = new PrintWriter(printed, true);
-        int code =
-                Main.commandLine()
-                        .setOut(out)
-                        .setErr(out)
-                        .execute(arguments.replace("DIR", directory.toString()).split(" "));
-        assertThat(code).as("%s", printed).isEqualTo(exitCode);
-        return printed.toString();
+        return new DescribedService(directory).ordeal(exitCode, arguments);
     }
 
     @Test
     void aDeclaredCheckWaitsAndItsRecordIsJudgedWithoutTheDescription() throws IOException {
         describe("30", DECLARED);
-        assertThat(ordeal(0, RUN + "virtual")).contains("waited 45 s after healing");
+        assertThat(ordeal(0, RUN + "virtual"))
+                .contains(
+                        "waited 45 s after healing", "Warning: a check passed only after waiting");
         Files.delete(directory.resolve("ordeal.yaml"));
         assertThat(ordeal(0, "check DIR/results/latest")).contains("submit operations was found");
     }
@@ -161,6 +142,73 @@ final class LateWorkIT {
                                 1,
                                 "explore operations --faults pause --tries 4 --shrink 0s --seed 1 --system DIR/ordeal.yaml --results DIR/results"))
                 .contains("is there 2 times");
+    }
+
+    @Test
+    void aCheckThatStatesItsWaitGetsNoWarning() throws IOException {
+        describe("30", DECLARED.replace("}\"}", "}\", wait: true}"));
+        assertThat(ordeal(0, RUN + "virtual")).contains("waited 45 s").doesNotContain("Warning");
+    }
+
+    /// The fourth try reads again after two minutes, when the jobs have expired.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {each: submit, http: "GET /jobs/{value}"}              | 1 | found at first, but is gone at a later read (if rows may expire, add  wait: false
+                    {each: submit, http: "GET /jobs/{value}", wait: false} | 0 | VALID
+                    [python3, jobs.py]                                     | 1 | write  booked: {command: [python3, jobs.py], wait: false}
+                    {command: [python3, jobs.py], wait: false}             | 0 | VALID
+                    """)
+    void rowsMayExpireOnlyIfTheCheckDoesNotWait(String check, int exitCode, String words)
+            throws IOException {
+        describe(
+                "0",
+                "  ledger: {http: GET /ledger, at: end}\nenvironment: {LIFETIME: 100}\nchecks: {booked: %s}"
+                        .formatted(check));
+        assertThat(
+                        ordeal(
+                                exitCode,
+                                "explore operations --faults none --tries 5 --keys 1 --shrink 0s --seed 1 --system DIR/ordeal.yaml --results DIR/results"))
+                .contains(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"virtual, DELETE, 30", "process, GET, 4"})
+    void aWordInTheDataMakesAProgramWithoutWaitUndecided(
+            String cluster, String method, String delay) throws IOException {
+        String program = PROGRAM.replace("DELETE", method);
+        describe(delay, program);
+        Path file = directory.resolve("ordeal.yaml");
+        String description =
+                Files.readString(file).replace("/jobs/{value}", "/jobs/double-{value}");
+        Files.writeString(file, description);
+        String line = "booked: {command: [python3, jobs.py], wait: true}";
+        assertThat(ordeal(2, RUN + cluster)).contains(line);
+        assertThat(ordeal(2, "check DIR/results/latest")).contains(line);
+
+        Files.writeString(file, description.replace("booked: [python3, jobs.py]", line));
+        ordeal(0, RUN + cluster);
+    }
+
+    /// Its history has only the last round of reads, as that release wrote it.
+    @Test
+    void aPlanOfVersion6ReadsAsItDid() throws IOException {
+        describe("30", DECLARED);
+        ordeal(0, RUN + "virtual");
+        Path plan = directory.resolve("old.json");
+        Files.writeString(
+                plan,
+                Files.readString(directory.resolve("results/latest/plan.json"))
+                        .replace("\"version\": 7", "\"version\": 6"));
+        ordeal(0, "replay DIR/old.json --results DIR/again");
+        assertThat(directory.resolve("again/latest/history.jsonl"))
+                .content()
+                .doesNotContain("\"value\":null");
+        assertThat(directory.resolve("results/latest/history.jsonl"))
+                .content()
+                .contains("\"value\":null");
     }
 
     @Test

@@ -1,5 +1,5 @@
 """jobs.py PORT SECONDS...: books each job once after each of these delays. jobs.py HISTORY: checks that each was booked once."""
-import json, socket, sys, time
+import json, os, socket, sys, time
 
 if len(sys.argv) == 2:
     done = [event for event in map(json.loads, open(sys.argv[1])) if event["type"] == "ok"]
@@ -11,6 +11,7 @@ if len(sys.argv) == 2:
     sys.exit(0)
 
 bookings = []
+lifetime = float(os.environ.get("LIFETIME", "inf"))
 server = socket.create_server(("", int(sys.argv[1])))
 while True:
     with server.accept()[0] as client:
@@ -19,7 +20,7 @@ while True:
             continue
         method, path = words[:2]
         job = {"job": path.split("/")[-1]}
-        ledger = [booked for due, booked in bookings if due <= time.monotonic()]
+        ledger = [booked for due, booked in bookings if 0 <= time.monotonic() - due < lifetime]
         status, answer = 200, job
         if path == "/ledger":
             answer = ledger

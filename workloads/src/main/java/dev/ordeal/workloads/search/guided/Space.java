@@ -7,7 +7,6 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.system.Explorable;
-import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
@@ -57,9 +56,7 @@ public record Space(
 
     /// Whether a system is searched as an application: several services without a leader, or a single node with a load of its own.
     public static boolean isApplication(RunSpec spec) {
-        return !(Systems.named(spec.system()).orElseThrow() instanceof Leadership)
-                && (spec.services().all().size() > 1
-                        || (spec.nodes() == 1 && spec.workload().own().isPresent()));
+        return spec.testsApplication();
     }
 
     /// The faults of a search for which the user names none.

@@ -1,0 +1,124 @@
+package dev.ordeal.checker.declared;
+
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.UndecidedReason;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Operation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Judges all rounds in which a check has read. Any round can show what is wrong. What is missing is decided by the last round if the
+/// check waits, and by the first one if it does not.
+final class ReadRounds {
+    private final DeclaredCheck check;
+    private final History history;
+    private final EarlierResult earlier;
+
+    /// At least one, in the order of their times.
+    private final List<Inspection> rounds = new ArrayList<>();
+
+    ReadRounds(DeclaredCheck check, History history, EarlierResult earlier) {
+        this.check = check;
+        this.history = history;
+        this.earlier = earlier;
+        List<Long> waits = LateWork.endsOfWaits(history);
+        Map<Long, List<Operation>> readsByRound =
+                Inspection.named(history, DeclaredCheck.READ_PREFIX + check.name()).stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        read ->
+                                                waits.stream()
+                                                        .filter(end -> end < read.invokedNanos())
+                                                        .count(),
+                                        TreeMap::new,
+                                        Collectors.toList()));
+        if (readsByRound.isEmpty()) {
+            readsByRound.put(0L, List.of());
+        }
+        for (List<Operation> reads : readsByRound.values()) {
+            rounds.add(Inspection.of(check, history, reads, List.copyOf(rounds), earlier));
+        }
+    }
+
+    /// @param patience how long after healing work may be late, if the check waits
+    Finding finding(Duration patience) {
+        List<Evidence> missing = missing();
+        List<Evidence> evidence =
+                Stream.concat(firstOf(round -> round.wrong).stream(), missing.stream()).toList();
+        if (evidence.isEmpty()) {
+            return withoutEvidence();
+        }
+        return new LateWork(
+                        history,
+                        rounds.getLast().firstReadNanos,
+                        check.waits() ? patience : Duration.ZERO)
+                .finding(check.name(), evidence, missing::contains);
+    }
+
+    private List<Evidence> missing() {
+        if (check.waits()) {
+            return rounds.getLast().missing;
+        }
+        if (check.promise() instanceof NoRows) {
+            return firstOf(round -> round.missing); // Its rows cannot come from expiry.
+        }
+        return earlier.hasPassed() ? List.of() : rounds.getFirst().missing;
+    }
+
+    private List<String> doubts() {
+        if (check.waits()) {
+            return rounds.getLast().doubts;
+        }
+        return earlier.hasPassed() || rounds.getFirst().doubts.isEmpty()
+                ? firstOf(round -> round.unread)
+                : rounds.getFirst().doubts;
+    }
+
+    private <T> List<T> firstOf(Function<Inspection, List<T>> found) {
+        return rounds.stream()
+                .map(found)
+                .filter(list -> !list.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    private Finding withoutEvidence() {
+        String name = check.name();
+        if (!doubts().isEmpty()) {
+            return new Finding(
+                    name, new Verdict.Undecided(name + ": " + doubts().getFirst()), Map.of());
+        }
+        Optional<Inspection> tested =
+                (check.waits() ? rounds.reversed() : rounds)
+                        .stream().filter(round -> round.whyEmpty == null).findFirst();
+        if (tested.isEmpty() && !earlier.hasPassed()) {
+            return Finding.undecided(
+                    name,
+                    UndecidedReason.NOTHING_TO_CHECK,
+                    new Verdict.Undecided(
+                            name + " had nothing to check: " + rounds.getLast().whyEmpty));
+        }
+        Verdict valid = new Verdict.Valid(tested.orElse(rounds.getLast()).valid);
+        return new Finding(name, valid, Map.of()).withWarnings(warnings());
+    }
+
+    /// Without `wait`, nothing tells unfinished work from a violation whose evidence has expired.
+    private List<String> warnings() {
+        List<Evidence> excused = firstOf(round -> round.missing);
+        if (!check.waits() || check.statesWait() || excused.isEmpty()) {
+            return earlier.warnings();
+        }
+        return List.of(
+                "a check passed only after waiting. At first, %s. Add  wait: true  to it if that is unfinished work, or  wait: false  if it must never happen"
+                        .formatted(excused.getFirst().sentence()));
+    }
+}

@@ -1,0 +1,101 @@
+package dev.ordeal.workloads.run;
+
+import dev.ordeal.checker.ErrorKind;
+import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.workloads.workload.Workload;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Remembers which kinds of operation were answered, and which keys still owe an answer.
+final class AnswerLog {
+    /// A kind of operation on one key. Test commands have no key.
+    record Target(String f, @Nullable String key) {}
+
+    private record Failure(Target target, long endedNanos, Completion completion) {}
+
+    private final Workload workload;
+
+    /// By kind, when the latest answered operation began.
+    private final Map<String, Long> answeredNanos = new HashMap<>();
+
+    /// The last failure of each target, in the order of their times. Only an operation that begins later removes it: one that was sent
+    /// earlier may have had a lock before the failed one took it.
+    private final Map<Target, Failure> failures = new LinkedHashMap<>();
+
+    AnswerLog(Workload workload) {
+        this.workload = workload;
+    }
+
+    void add(Operation operation, long beganNanos, long endedNanos, Completion completion) {
+        Target target = new Target(operation.f(), operation.key());
+        if (workload.isAnswer(completion)) {
+            answeredNanos.merge(operation.f(), beganNanos, Math::max);
+            failures.computeIfPresent(
+                    target, (same, failure) -> failure.endedNanos <= beganNanos ? null : failure);
+        } else {
+            failures.remove(target);
+            failures.put(target, new Failure(target, endedNanos, completion));
+        }
+    }
+
+    /// For each kind that worked before this time and not since, the target of its last failure, unless that was a rejection.
+    List<Target> stuckKinds(long sinceNanos) {
+        Map<String, Failure> last = new LinkedHashMap<>();
+        failures.values().forEach(failure -> last.put(failure.target.f, failure));
+        return last.values().stream()
+                .filter(failure ->
+                        answeredNanos.getOrDefault(failure.target.f, Long.MAX_VALUE) < sinceNanos)
+                .filter(failure -> !isRejection(failure.completion))
+                .map(Failure::target)
+                .toList();
+    }
+
+    /// The targets that still owe an answer, although their kind was answered since this time.
+    List<Target> stuckKeys(long sinceNanos) {
+        return failures.values().stream()
+                .filter(failure ->
+                        answeredNanos.getOrDefault(failure.target.f, Long.MIN_VALUE) >= sinceNanos)
+                .filter(failure -> failure.target.key != null && isUnserved(failure.completion))
+                .map(Failure::target)
+                .toList();
+    }
+
+    /// The kinds that have worked before, and failed since this time other than by a rejection.
+    Set<String> failingKinds(long sinceNanos) {
+        return failures.values().stream()
+                .filter(failure ->
+                        failure.endedNanos >= sinceNanos && !isRejection(failure.completion))
+                .map(failure -> failure.target.f)
+                .filter(answeredNanos::containsKey)
+                .collect(Collectors.toSet());
+    }
+
+    static boolean isRejection(Completion completion) {
+        return ErrorKind.of(error(completion)) == ErrorKind.REJECTED;
+    }
+
+    /// Whether the application did not get to an answer of its own. A client program that reports a definite failure, such as "sold
+    /// out", has usually got one.
+    static boolean isUnserved(Completion completion) {
+        return switch (ErrorKind.of(error(completion))) {
+            case REFUSED_HALFWAY, REJECTED, UNEXPECTED_RESPONSE -> false;
+            case NOT_SERVED -> true;
+            case OTHER -> completion instanceof Completion.Unknown;
+        };
+    }
+
+    static @Nullable String error(Completion completion) {
+        return switch (completion) {
+            case Completion.Ok done -> null;
+            case Completion.Refused refused -> null;
+            case Completion.Failed(String why) -> why;
+            case Completion.Unknown(String why) -> why;
+        };
+    }
+}
