@@ -45,6 +45,29 @@ public final class NewJvm {
             Class<?> main,
             List<String> arguments)
             throws IOException, InterruptedException {
+        return outputOf(start(directory, variables, classPath, main, arguments));
+    }
+
+    /// Starts a command of a user, for a test that interrupts it.
+    public static Process start(
+            Path directory, Map<String, String> variables, List<String> arguments)
+            throws IOException {
+        return start(directory, variables, ORDEAL_JAR.toString(), Main.class, arguments);
+    }
+
+    /// Waits for the end of a program.
+    public static String outputOf(Process process) throws IOException, InterruptedException {
+        byte[] printed = process.getInputStream().readAllBytes();
+        return new String(printed, UTF_8) + "exit code " + process.waitFor();
+    }
+
+    private static Process start(
+            Path directory,
+            Map<String, String> variables,
+            String classPath,
+            Class<?> main,
+            List<String> arguments)
+            throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
@@ -55,7 +78,6 @@ public final class NewJvm {
         builder.environment().putAll(variables);
         Process process = builder.directory(directory.toFile()).redirectErrorStream(true).start();
         process.getOutputStream().close();
-        byte[] printed = process.getInputStream().readAllBytes();
-        return new String(printed, UTF_8) + "exit code " + process.waitFor();
+        return process;
     }
 }

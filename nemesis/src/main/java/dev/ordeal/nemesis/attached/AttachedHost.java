@@ -63,7 +63,7 @@ final class AttachedHost extends PublishedHost<String> {
     @Override
     public void prepare() {
         begun = true;
-        act(system::begin);
+        act(() -> system.begin(spec.notes()));
     }
 
     @Override

@@ -9,11 +9,10 @@ import com.github.dockerjava.core.DefaultDockerClientConfig;
 import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.DockerClientImpl;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
-import dev.ordeal.nemesis.cluster.ProcessIdentity;
 import dev.ordeal.nemesis.cluster.Watchdog;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,10 +24,6 @@ import java.util.stream.Stream;
 record LabelledResources(String run, Path directory) {
     private static final String RUN = "dev.ordeal.run";
     static final String DIRECTORY = "dev.ordeal.directory";
-    private static final String TOOL = "dev.ordeal.tool";
-
-    /// Process ids are not comparable between containers, and a tool in a container may share the engine with others.
-    private static final String PROCESS_SPACE = "dev.ordeal.process-space";
 
     /// An engine that kills a container may keep it, and its networks, for a moment.
     private static final int ATTEMPTS = 50;
@@ -58,17 +53,10 @@ record LabelledResources(String run, Path directory) {
     }
 
     Map<String, String> labels() {
-        String tool = ProcessIdentity.of(ProcessHandle.current()).toString();
-        String folder = directory.toString();
-        return Map.of(RUN, run, DIRECTORY, folder, TOOL, tool, PROCESS_SPACE, processSpace());
-    }
-
-    private static String processSpace() {
-        try {
-            return Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString();
-        } catch (IOException e) {
-            return "the machine's";
-        }
+        Map<String, String> labels = new HashMap<>(OwnerLabels.ofThisProcess());
+        labels.put(RUN, run);
+        labels.put(DIRECTORY, directory.toString());
+        return labels;
     }
 
     /// Removes the resources of runs whose tool has ended, and returns the number of these runs.
@@ -77,17 +65,10 @@ record LabelledResources(String run, Path directory) {
         Stream.concat(
                         containers(docker, RUN).stream().map(Container::getLabels),
                         networks(docker, RUN).stream().map(Network::getLabels))
-                .filter(LabelledResources::isOrphan)
+                .filter(OwnerLabels::isOrphan)
                 .forEach(labels -> orphans.add(labels.get(RUN)));
         orphans.forEach(run -> remove(docker, run));
         return orphans.size();
-    }
-
-    private static boolean isOrphan(Map<String, String> labels) {
-        return processSpace().equals(labels.get(PROCESS_SPACE))
-                && ProcessIdentity.parse(labels.getOrDefault(TOOL, ""))
-                        .flatMap(ProcessIdentity::running)
-                        .isEmpty();
     }
 
     static void remove(DockerClient docker, String run) {

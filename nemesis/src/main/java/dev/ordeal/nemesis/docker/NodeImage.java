@@ -37,8 +37,6 @@ record NodeImage(String name) {
     /// The tag of images that are made here; others, such as the one for compose, have other tags.
     private static final Pattern OURS = Pattern.compile(REPOSITORY + ":[0-9a-f]{16}");
 
-    private static final String FOLDER_LABEL = "dev.ordeal.image.folder";
-
     /// A base image that was made on this machine because no registry answers, see `.ci/base-image`. It is preferred.
     private static final String LOCAL_BASE = "ordeal-base:bookworm";
 
@@ -72,7 +70,7 @@ record NodeImage(String name) {
         List<Image> ofFolder =
                 docker.listImagesCmd()
                         .withReferenceFilter(REPOSITORY)
-                        .withLabelFilter(Map.of(FOLDER_LABEL, folder.toString()))
+                        .withLabelFilter(Map.of(OwnerLabels.IMAGE_FOLDER, folder.toString()))
                         .exec();
         for (Image image : ofFolder) {
             for (String tag : image.getRepoTags() == null ? new String[0] : image.getRepoTags()) {
@@ -100,7 +98,7 @@ record NodeImage(String name) {
         try (BuildImageCmd build =
                 docker.buildImageCmd(folder.toFile())
                         .withTags(Set.of(name))
-                        .withLabels(Map.of(FOLDER_LABEL, folder.toString()))
+                        .withLabels(Map.of(OwnerLabels.IMAGE_FOLDER, folder.toString()))
                         .withRemove(true)) {
             base.ifPresent(image -> build.withBuildArg("BASE_IMAGE", image));
             build.exec(new BuildImageResultCallback()).awaitImageId();

@@ -1,11 +1,13 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /// A system whose nodes Ordeal does not start. Methods block until their effect is complete, or throw an exception for the user.
 public interface Attached extends TestedSystem {
@@ -41,6 +43,12 @@ public interface Attached extends TestedSystem {
 
     /// Starts the nodes, if the system does that itself. Called once, before anything else.
     default void begin() throws IOException {}
+
+    /// The same for a system that has something to tell the user before it starts its nodes.
+    @Internal
+    default void begin(Consumer<String> notes) throws IOException {
+        begin();
+    }
 
     /// Ends what [#begin()] has started, even if that failed.
     default void end() throws IOException {}

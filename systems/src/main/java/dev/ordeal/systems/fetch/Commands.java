@@ -53,6 +53,29 @@ public final class Commands {
         return run(new ProcessBuilder(command).redirectErrorStream(true), folder, limit);
     }
 
+    /// Runs a program whose standard output must not be mixed with its warnings.
+    public static String standardOutput(List<String> command, Path folder, Duration limit)
+            throws IOException {
+        Path errors = Files.createTempFile("ordeal-errors-", ".txt");
+        try {
+            return run(new ProcessBuilder(command).redirectError(errors.toFile()), folder, limit);
+        } catch (Failed e) {
+            throw new Failed(command, e.exitCode, lastWords(text(errors)));
+        } finally {
+            Files.delete(errors);
+        }
+    }
+
+    private static String text(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+    }
+
+    /// An indented line belongs to the one before it.
+    private static String lastWords(String output) {
+        String last = output.replaceAll("\\R\\s+", " ").replaceFirst("(?s).*\n", "");
+        return last.isEmpty() ? "it printed nothing" : last;
+    }
+
     /// The output goes to a file, because a process that the program leaves behind would keep a pipe open.
     ///
     /// @param program which only lacks its folder and its output
@@ -64,12 +87,9 @@ public final class Commands {
                     program.directory(folder.toFile()).redirectOutput(output.toFile()).start();
             process.getOutputStream().close();
             awaitEnd(process, program.command(), limit);
-            String said = new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip();
+            String said = text(output);
             if (process.exitValue() != 0) {
-                // An indented line belongs to the one before it.
-                String last = said.replaceAll("\\R\\s+", " ").replaceFirst("(?s).*\n", "");
-                String why = last.isEmpty() ? "it printed nothing" : last;
-                throw new Failed(program.command(), process.exitValue(), why);
+                throw new Failed(program.command(), process.exitValue(), lastWords(said));
             }
             return said;
         } finally {

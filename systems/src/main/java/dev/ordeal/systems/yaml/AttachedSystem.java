@@ -4,6 +4,8 @@ import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
+import dev.ordeal.nemesis.system.Attached.Ability;
+import dev.ordeal.results.night.Night.State;
 import dev.ordeal.systems.fetch.Commands;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /// A described system whose nodes already run, or are started by a compose file.
 class AttachedSystem extends YamlSystem implements Attached {
@@ -45,8 +48,13 @@ class AttachedSystem extends YamlSystem implements Attached {
 
     @Override
     public void begin() throws IOException {
+        begin(note -> {});
+    }
+
+    @Override
+    public void begin(Consumer<String> notes) throws IOException {
         began = Instant.now();
-        nodes.begin();
+        nodes.begin(notes);
         if (!nodes.has("state")) {
             findDown(TO_LISTEN);
         }

@@ -13,7 +13,8 @@ import java.util.Optional;
 /// @param files each overrides those before it
 /// @param nodes the services that clients call
 /// @param images files of `docker save`, for virtual time
-/// @param without the services that virtual time leaves out
+/// @param without the services to leave out
+/// @param share what the project may share with the user's machine when it runs on the engine
 /// @param writable by service, further directories on its disk in virtual time
 record ComposeSection(
         Section keys,
@@ -21,6 +22,7 @@ record ComposeSection(
         List<String> nodes,
         List<Path> images,
         List<String> without,
+        List<String> share,
         Map<String, List<String>> writable) {
     static ComposeSection read(Section description, Path here) {
         Section compose = description.section("compose").orElseThrow();
@@ -55,6 +57,14 @@ record ComposeSection(
                         .map(here::resolve)
                         .toList();
         List<String> without = compose.optionalTexts("without").orElse(List.of());
+        without.stream()
+                .filter(nodes::contains)
+                .forEach(name ->
+                        compose.problem(
+                                "without",
+                                "compose.without leaves out %s, which clients call: remove it there"
+                                        .formatted(name)));
+        List<String> share = compose.optionalTexts("share").orElse(List.of());
         Map<String, List<String>> writable =
                 compose.map(
                         "writable",
@@ -72,6 +82,6 @@ record ComposeSection(
                                         + path
                                         + "\""));
         compose.nothingElse();
-        return new ComposeSection(compose, files, nodes, images, without, writable);
+        return new ComposeSection(compose, files, nodes, images, without, share, writable);
     }
 }

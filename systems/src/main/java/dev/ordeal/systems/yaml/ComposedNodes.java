@@ -1,18 +1,17 @@
 package dev.ordeal.systems.yaml;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.docker.EngineAddress;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
 import dev.ordeal.systems.compose.ComposeFile;
-import dev.ordeal.systems.fetch.Commands;
+import dev.ordeal.systems.isolation.DockerCommand;
+import dev.ordeal.systems.isolation.EngineProject;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,17 +19,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 
-/// The nodes of a compose file, which are started for a run and removed afterwards. The next run removes those of a killed one.
+/// The nodes of a compose file, which run on the user's engine in [a project of their own][EngineProject].
 final class ComposedNodes extends ForeignNodes {
-    private static final String PROJECT = "ordeal-run-";
     private static final int CONNECT_MILLIS = 300;
-    private static final Duration SHORT = Duration.ofSeconds(20);
-    private static final Duration LONG = Duration.ofMinutes(10);
 
+    private final ComposeSection section;
+    private final Path description;
     private final List<Path> files;
-    private final List<String> without;
-    private final Path folder;
 
     /// The names of the nodes' services, n1 first.
     private final List<String> services;
@@ -38,19 +38,17 @@ final class ComposedNodes extends ForeignNodes {
     /// Inside each container; the client port is published.
     private final List<Port> ports;
 
-    private final String project = PROJECT + ProcessHandle.current().pid();
     private final Map<NodeId, String> containers = new ConcurrentHashMap<>();
     private final Map<Address, Address> reachedAt = new ConcurrentHashMap<>();
-    private List<String> compose = List.of("docker", "compose");
 
-    ComposedNodes(ComposeSection compose, Path here, List<Port> ports) {
+    /// Null before the run.
+    private volatile @Nullable EngineProject project;
+
+    ComposedNodes(ComposeSection compose, Path description, Path here, List<Port> ports) {
         super(here);
+        this.section = compose;
+        this.description = description;
         this.files = compose.files();
-        this.without = compose.without();
-        this.folder =
-                files.isEmpty()
-                        ? here
-                        : Objects.requireNonNull(files.getFirst().toAbsolutePath().getParent());
         this.services = compose.nodes();
         this.ports = ports;
 
@@ -62,62 +60,49 @@ final class ComposedNodes extends ForeignNodes {
         return services.size();
     }
 
-    private String compose(String project, Duration limit, String... words) throws IOException {
-        List<String> command = new ArrayList<>(compose);
-        command.addAll(List.of("-p", project));
-        files.forEach(file -> command.addAll(List.of("-f", file.toString())));
-        command.addAll(List.of(words));
-        return Commands.run(command, folder, limit);
-    }
-
-    private String docker(String... words) throws IOException {
-        List<String> command = new ArrayList<>(List.of("docker"));
-        command.addAll(List.of(words));
-        return Commands.run(command, folder, SHORT);
-    }
-
-    /// The engine that the command `docker` uses. Old versions of it have no contexts.
-    private String engine() {
-        try {
-            return docker("context", "inspect", "--format", "{{.Endpoints.docker.Host}}");
-        } catch (IOException e) {
-            return System.getenv().getOrDefault("DOCKER_HOST", "");
-        }
-    }
-
     @Override
-    void begin() throws IOException {
-        Optional<String> why = EngineAddress.whyNot(engine());
-        if (why.isPresent()) {
-            throw new IOException(why.get());
-        }
-        try {
-            var unused = docker("compose", "version");
-        } catch (IOException e) {
-            compose = List.of("docker-compose");
-        }
-        removeOrphans();
-        var unused = compose(project, LONG, "up", "-d", "--build");
+    void begin(Consumer<String> notes) throws IOException {
+        EngineProject started =
+                new EngineProject(
+                        new EngineProject.Request(
+                                files,
+                                section.without(),
+                                section.share(),
+                                here,
+                                HostPrograms.of(description)));
+        project = started;
+        started.start(ComposedNodes::parse, notes);
     }
 
-    private void removeOrphans() throws IOException {
-        String projects =
-                docker("ps", "-a", "--format", "{{.Label \"com.docker.compose.project\"}}");
-        for (String left : projects.lines().distinct().toList()) {
-            boolean isOurs = left.matches(PROJECT + "\\d+");
-            if (isOurs && ProcessHandle.of(Long.parseLong(left.replace(PROJECT, ""))).isEmpty()) {
-                remove(left);
-            }
-        }
-    }
-
-    private void remove(String project) throws IOException {
-        var unused = compose(project, LONG, "down", "-v", "-t", "0");
+    private static ObjectNode parse(String yaml) {
+        LoadSettings settings =
+                LoadSettings.builder().setMaxAliasesForCollections(Integer.MAX_VALUE).build();
+        return (ObjectNode)
+                YamlJson.of(new Compose(settings).composeString(yaml).orElseThrow(), problem -> {});
     }
 
     @Override
     void end() throws IOException {
-        remove(project);
+        EngineProject started = project;
+        if (started != null) {
+            started.remove();
+        }
+    }
+
+    /// The first container of a service.
+    ///
+    /// @param options of `docker ps`
+    private Optional<String> findContainer(String service, String options) throws IOException {
+        return DockerCommand.lines(
+                        "ps",
+                        options,
+                        "--filter",
+                        "label=com.docker.compose.project="
+                                + Objects.requireNonNull(project).name(),
+                        "--filter",
+                        "label=com.docker.compose.service=" + service)
+                .stream()
+                .findFirst();
     }
 
     String service(NodeId node) {
@@ -132,11 +117,14 @@ final class ComposedNodes extends ForeignNodes {
             return known;
         }
         String id =
-                compose(project, SHORT, "ps", "-q", service(node)).lines().findFirst().orElse("");
-        if (id.isEmpty()) {
-            throw new IOException(
-                    "service " + service(node) + " of " + files.getFirst() + " has no container");
-        }
+                findContainer(service(node), "-aq")
+                        .orElseThrow(() ->
+                                new IOException(
+                                        "service "
+                                                + service(node)
+                                                + " of "
+                                                + files.getFirst()
+                                                + " has no container"));
         containers.put(node, id);
         return id;
     }
@@ -166,7 +154,7 @@ final class ComposedNodes extends ForeignNodes {
     }
 
     ComposeFile readFile() {
-        return ComposedServices.read(files, without);
+        return ComposedServices.read(files, section.without());
     }
 
     /// A port of any service. Asking Docker may take longer than an operation, so the last answer counts while something listens there.
@@ -192,18 +180,10 @@ final class ComposedNodes extends ForeignNodes {
     /// Where the port is published, or else at the container's own address, which a Linux host reaches.
     private Address lookUp(String service, int port) throws IOException {
         String container =
-                docker(
-                                "ps",
-                                "-q",
-                                "--filter",
-                                "label=com.docker.compose.project=" + project,
-                                "--filter",
-                                "label=com.docker.compose.service=" + service)
-                        .lines()
-                        .findFirst()
+                findContainer(service, "-q")
                         .orElseThrow(() -> new IOException("service " + service + " does not run"));
         Optional<String> published =
-                docker("port", container)
+                DockerCommand.run("port", container)
                         .lines()
                         .filter(line -> line.startsWith(port + "/tcp"))
                         .findFirst();
@@ -212,7 +192,7 @@ final class ComposedNodes extends ForeignNodes {
                     "127.0.0.1", Integer.parseInt(published.get().replaceFirst(".*:", "")));
         }
         String addresses =
-                docker(
+                DockerCommand.run(
                         "inspect",
                         "--format",
                         "{{range .NetworkSettings.Networks}}{{.IPAddress}} {{end}}",
@@ -223,7 +203,8 @@ final class ComposedNodes extends ForeignNodes {
     /// The port of this machine, or 0.
     private int published(NodeId node, Port port) throws IOException {
         try {
-            String said = docker("port", container(node), Integer.toString(port.number()));
+            String said =
+                    DockerCommand.run("port", container(node), Integer.toString(port.number()));
             String address = said.lines().findFirst().orElse(":0");
             return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1).strip());
         } catch (IOException e) {
@@ -237,7 +218,7 @@ final class ComposedNodes extends ForeignNodes {
     }
 
     private String lastWords(NodeId node) throws IOException {
-        return docker("logs", "--tail", "20", container(node))
+        return DockerCommand.run("logs", "--tail", "20", container(node))
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("\t"))
                 .reduce((a, b) -> b)

@@ -213,6 +213,7 @@ final class Description {
                                         .map(section ->
                                                 new ComposedNodes(
                                                         ComposeSection.read(all, here),
+                                                        file,
                                                         here,
                                                         ports)));
         if (foreign.isPresent()) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /// Nodes that Ordeal does not start, with the commands that inject faults into them and lift these.
 abstract class ForeignNodes {
@@ -22,7 +23,7 @@ abstract class ForeignNodes {
     /// `stop` waits for the grace period of the node.
     private static final Duration STOP_LIMIT = Duration.ofHours(1);
 
-    private final Path here;
+    final Path here;
 
     /// By verb: `kill`, `start`, …. They may have the placeholders `{id}`, `{n}`, `{container}` and `{began}`, the time at which the run
     /// began in seconds since 1970, or for links `{from}`, `{to}`, `{from_container}` and `{to_container}`.
@@ -39,7 +40,7 @@ abstract class ForeignNodes {
     /// The name of the node's container; empty if it is in none.
     abstract String container(NodeId node) throws IOException;
 
-    void begin() throws IOException {}
+    void begin(Consumer<String> notes) throws IOException {}
 
     void end() throws IOException {}
 

@@ -96,7 +96,9 @@ public final class Section {
             compose.nodes: [n1, n2, n3], the services that are nodes
             compose.images: [images.tar]
             compose.without: [grafana]
+            compose.share: [volumes.uploads, /var/run/docker.sock]
             compose.writable: {proxy: [/var/cache/nginx]}
+            secrets: {LICENSE: true, PAGE_TOKEN: false}
             inherit: [PATH, DATABASE_URL], or none
             campaigns: {search: {explore: register, system: ordeal.yaml}}
             campaigns.NAME.sim: [register, append]

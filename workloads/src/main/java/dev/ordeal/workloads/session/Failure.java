@@ -2,6 +2,7 @@ package dev.ordeal.workloads.session;
 
 import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.workloads.run.RunException;
 import java.io.IOException;
@@ -69,6 +70,7 @@ public final class Failure {
     public static boolean isForUsers(Throwable failure) {
         Throwable cause = unwrapped(failure);
         return cause instanceof ClusterException
+                || cause instanceof InvalidSystemException
                 || cause instanceof RecordException
                 || cause instanceof RunException
                 || cause instanceof HistoryFormatException
@@ -91,7 +93,7 @@ public final class Failure {
         };
     }
 
-    private static Throwable unwrapped(Throwable failure) {
+    public static Throwable unwrapped(Throwable failure) {
         Throwable cause = failure;
         while ((cause instanceof CompletionException || cause instanceof UncheckedIOException)
                 && cause.getCause() != null) {

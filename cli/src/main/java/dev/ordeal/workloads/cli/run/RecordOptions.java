@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.run;
 
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
+import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunDirectory;
@@ -149,6 +150,9 @@ final class RecordOptions {
         } catch (WrongArgument e) {
             throw e; // Nothing was started.
         } catch (RuntimeException e) {
+            if (Failure.unwrapped(e) instanceof InvalidSystemException invalid) {
+                throw new WrongArgument(invalid);
+            }
             // If nothing was started, the folder with the log is gone.
             Path log = session.directory().toolLog();
             String logged = "ordeal: " + Failure.inOneLine(e) + Failure.where(e, log);

@@ -1,0 +1,222 @@
+package dev.ordeal.workloads.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.NewJvm;
+import dev.ordeal.systems.fetch.Commands;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Runs a compose project on the engine, while the user's own copy of it is running with the same names, ports, subnet and directories.
+@Tag("docker")
+@Timeout(180)
+final class EngineIsolationIT {
+    private static final Path FIXTURE =
+            Path.of(System.getProperty("ordeal.home"), "lab/src/test/resources/isolation");
+    private static final Path COMPOSE_2 = Path.of("/opt/compose/bin");
+    private static final String NAME = "users-" + ProcessHandle.current().pid();
+    private static final String LONG_RUN =
+            "run operations --system ordeal.yaml --faults pause --time 5m --rate 20";
+    private static final Duration DEADLINE = Duration.ofMinutes(2);
+
+    @TempDir private static Path project;
+    private static String stateBefore = "";
+
+    /// The process ids of the commands that a test has started.
+    private final List<Long> tools = new ArrayList<>();
+
+    @BeforeAll
+    static void startTheUsersCopy() throws IOException {
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        String base =
+                shell("docker images -q ordeal-base:bookworm").isEmpty()
+                        ? "debian:bookworm-slim"
+                        : "ordeal-base:bookworm";
+        Files.writeString(
+                project.resolve(".env"),
+                "BASE=%s\nNAME=%s\nPORT=%s\nSUBNET=172.30.%s\nDIRECTORY=%s\n"
+                        .formatted(base, NAME, port, port % 256, project));
+        shell("cp -R '%s/.' . && mkdir -p files/uploads named".formatted(FIXTURE));
+        shell(
+                "for file in files/log files/uploads/log named/log single; do echo mine > $file; done");
+        compose("up -d --build");
+        compose("exec -T app sh -c 'echo mine > /rows/rows; chown 999 /files/log'");
+        // The run builds an image that differs from the user's.
+        shell("echo '# changed' >> image/server.pl");
+        stateBefore = usersState();
+    }
+
+    @AfterAll
+    static void removeTheUsersCopy() throws IOException {
+        compose("exec -T app rm -rf /missing/log /files/log");
+        compose("down -v -t 0");
+        shell("docker rmi " + NAME + "-app");
+    }
+
+    @AfterEach
+    void theUsersCopyIsUntouchedAndNothingIsLeft() throws IOException {
+        await(() -> resourcesOfRuns().isEmpty());
+        assertThat(usersState()).isEqualTo(stateBefore);
+    }
+
+    private static String usersState() throws IOException {
+        return shell(
+                """
+                docker inspect --format '{{.Id}} {{.State.Status}} {{.State.StartedAt}}' %1$s-app %1$s-peer
+                docker image inspect --format '{{.Id}}' %1$s-app
+                docker network inspect --format '{{.Id}} {{len .Containers}}' %1$s-inner
+                docker exec %1$s-app cat /rows/rows
+                find files named missing single -printf '%%p %%U %%m %%s %%T@\\n' | sort
+                """
+                        .formatted(NAME));
+    }
+
+    private String resourcesOfRuns() throws IOException {
+        String format = " --format '{{.Label \"dev.ordeal.tool\"}}'";
+        return shell(
+                        "docker ps -a%1$s; docker network ls%1$s; docker volume ls%1$s"
+                                .formatted(format))
+                .lines()
+                .filter(owner -> tools.stream().anyMatch(pid -> owner.startsWith(pid + " ")))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String shell(String script) throws IOException {
+        return Commands.run(List.of("sh", "-ec", script), project);
+    }
+
+    private static void compose(String words) throws IOException {
+        shell(
+                "c='docker compose'; $c version > /dev/null 2>&1 || c=docker-compose; $c -p %s %s"
+                        .formatted(NAME, words));
+    }
+
+    private Process start(Map<String, String> variables, String line) throws IOException {
+        Process tool = NewJvm.start(project, variables, List.of(line.split(" ")));
+        tools.add(tool.pid());
+        return tool;
+    }
+
+    private String ordeal(Map<String, String> variables, String line) throws Exception {
+        return NewJvm.outputOf(start(variables, line));
+    }
+
+    private interface Condition {
+        boolean holds() throws IOException;
+    }
+
+    /// Each question to the engine takes some time, so it needs no pause.
+    private static void await(Condition condition) throws IOException {
+        long deadline = System.nanoTime() + DEADLINE.toNanos();
+        while (!condition.holds()) {
+            assertThat(System.nanoTime()).as("the time of the deadline").isLessThan(deadline);
+        }
+    }
+
+    private Process startAndAwaitAPause() throws IOException {
+        Process tool = start(Map.of(), LONG_RUN);
+        await(() ->
+                shell("docker ps --filter status=paused --format '{{.Label \"dev.ordeal.tool\"}}'")
+                        .contains(tool.pid() + " "));
+        return tool;
+    }
+
+    /// Where the engine has no Compose plugin, the PATH decides between versions 1 and 2.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theServicesOfATrySeeCopiesOfTheUsersFiles(boolean prefersVersion2) throws Exception {
+        Map<String, String> path =
+                prefersVersion2
+                        ? Map.of("PATH", COMPOSE_2 + ":" + System.getenv("PATH"))
+                        : Map.of();
+
+        assertThat(ordeal(path, "try"))
+                .containsSubsequence(
+                        "reach the real network with the keys in .env and in their environment: app, peer.",
+                        "uploads: mine peer owner: 999 a$b at its address")
+                .endsWith("exit code 0");
+    }
+
+    @Test
+    void aRunWithFaultsIsValid() throws Exception {
+        assertThat(
+                        ordeal(
+                                Map.of(),
+                                "run operations --system ordeal.yaml --faults kill,pause --time 10s --rate 20 --seed 1"))
+                .contains("VALID: every check holds")
+                .endsWith("exit code 0");
+    }
+
+    @Test
+    void anInterruptedRunLeavesNothing() throws Exception {
+        Process tool = startAndAwaitAPause();
+
+        // SIGINT has the same handler, but a test in the background inherits that it is ignored.
+        tool.toHandle().destroy();
+
+        assertThat(NewJvm.outputOf(tool)).contains("stopping");
+        assertThat(resourcesOfRuns()).isEmpty();
+    }
+
+    @Test
+    void theWatchdogRemovesTheProjectOfAKilledRun() throws Exception {
+        Process tool = startAndAwaitAPause();
+
+        tool.destroyForcibly().waitFor();
+    }
+
+    @Test
+    void aRunThatIsKilledWhileItStartsLeavesNothing() throws Exception {
+        Process tool = start(Map.of(), LONG_RUN);
+        await(() ->
+                tool.descendants()
+                        .anyMatch(child ->
+                                child.info().commandLine().orElse("").endsWith("up -d --build")));
+
+        tool.destroyForcibly().waitFor();
+    }
+
+    @Test
+    void theNextRunRemovesTheProjectIfTheWatchdogWasKilledToo() throws Exception {
+        Process tool = startAndAwaitAPause();
+        tool.children().forEach(ProcessHandle::destroyForcibly);
+        tool.destroyForcibly().waitFor();
+        assertThat(resourcesOfRuns()).isNotEmpty();
+
+        assertThat(ordeal(Map.of(), "try"))
+                .contains("of an earlier, killed run")
+                .endsWith("exit code 0");
+    }
+
+    @Test
+    void theHostsNetworkIsRefusedBeforeAnythingStarts() throws Exception {
+        String description = Files.readString(project.resolve("ordeal.yaml"));
+        Files.writeString(
+                project.resolve("all.yaml"), description.replace(", without: [mailer]", ""));
+
+        assertThat(ordeal(Map.of("MAILER_NETWORK", "host"), "run operations --system all.yaml"))
+                .contains("mailer has network_mode: host", "share: [mailer.network_mode]")
+                .doesNotContain("reach the real network")
+                .endsWith("exit code 254");
+    }
+}
