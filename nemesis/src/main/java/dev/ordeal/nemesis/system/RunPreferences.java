@@ -2,9 +2,10 @@ package dev.ordeal.nemesis.system;
 
 import dev.ordeal.checker.api.Internal;
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.Optional;
 
-/// Where and on which date a system asks to be run.
+/// Where and on which date a system asks to be run, and what its output must not show.
 @Internal
 public interface RunPreferences {
     static RunPreferences of(TestedSystem system) {
@@ -14,6 +15,11 @@ public interface RunPreferences {
     /// The default of `--cluster`.
     default Optional<String> cluster() {
         return Optional.empty();
+    }
+
+    /// Whether the values of variables and fields with these names are secret, where the name alone would mislead.
+    default Map<String, Boolean> secretNames() {
+        return Map.of();
     }
 
     /// The day on which its runs in virtual time start.

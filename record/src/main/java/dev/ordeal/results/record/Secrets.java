@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,11 +32,29 @@ public final class Secrets {
 
     public static final String MASK = "***";
 
-    private static final String PASSWORD = "pass(?:word|wd|phrase)|[_-]pass|_pwd";
+    private static final String PASSWORD = "pass(?:word|wd|phrase)|[_-]pass|[_-]pwd?|\\bpwd?(?!=/)";
     private static final String TOKEN =
-            "secret|token|credentials?|(?:api|access|secret|private|master)[_-]?key|[_-]auth|[cx]srf|jwt|session(?:_?id)?|\\bsid";
+            "secret|token|credentials?|(?:api|access|secret|private|master|signing|encryption|licen[cs]e)[_-]?key|[_-]auth|[cx]srf|jwt|session(?:_?id)?|\\bsid";
     private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i)(pass|" + PASSWORD + "|" + TOKEN + "|(?-i:_KEY))(_|$)");
+            Pattern.compile("(?i)(pass|" + PASSWORD + "|" + TOKEN + ")(_|$)");
+
+    /// A key may open something, or only name something, as `ROUTING_KEY=orders` does. Its value decides.
+    private static final Pattern KEY_NAME = Pattern.compile("_KEY(_|$)");
+
+    private static final Pattern ONE_WORD = Pattern.compile("[A-Z]?[a-z]{1,10}");
+    private static final Pattern NAMING_KEY =
+            Pattern.compile(
+                    "(ROUTING|BINDING|PARTITION|SHARD|SORT|PRIMARY|FOREIGN|CACHE|REDIS|QUEUE|STREAM|LOCK|OBJECT|IDEMPOTENCY)_KEY");
+
+    /// The URL of a webhook is itself the credential.
+    private static final Pattern HOOK = Pattern.compile("(?i)hooks?(\\b|_)");
+
+    private static final Pattern URL_PATH =
+            Pattern.compile("(?i)\\b(?:http|ws)s?://[^/\\s]+(/[^\\s?#\"']*)");
+
+    /// The name before a value in a text.
+    private static final Pattern LABEL = Pattern.compile("([\\w-]+)[^\\w-]*$");
+
     private static final Pattern SETTING_NAME =
             Pattern.compile(
                     "(?i)_(file|path|dir|url|sock|method|type|name|header|user|username|host|driver|store)$|^(XDG|DBUS|DESKTOP|GNOME)_");
@@ -58,7 +78,8 @@ public final class Secrets {
             List.of(
                     "://",
                     "pass",
-                    "pwd",
+                    "pw",
+                    "sig",
                     "auth",
                     "identified",
                     "secret",
@@ -76,6 +97,7 @@ public final class Secrets {
     private static final List<Pattern> PASSWORD_PLACES =
             Stream.of(
                             "://[^\\s:/@\"]*:([^\\s/\"]+)@",
+                            "(?i)\\b(?:http|ws)s?://([^\\s:/@\"]{8,})(?::|:\\*{3})?@",
                             "(?i)(?:" + PASSWORD + ")(?:" + ASSIGNED + "|: | ')" + VALUE,
                             "(?i)(?:identified by '|(?:requirepass|masterauth|--password) +(?:\\$\\d+ +)?|authorization: \\w+ )"
                                     + VALUE,
@@ -93,34 +115,106 @@ public final class Secrets {
     private static final Pattern TOKEN_PLACE =
             Pattern.compile("(?i)(?:(?:" + TOKEN + ")" + ASSIGNED + "|bearer )" + VALUE);
 
+    /// Group 1 of each is a key if it [looks random][#looksRandom]: the user of a URL, a parameter, or the end of a webhook.
+    private static final List<Pattern> KEY_PLACES =
+            Stream.of(
+                            "://([^\\s:/@\"]+)(?::|:\\*{3})?@",
+                            "(?i)[?&;](?:[\\w-]*key|sig|[\\w-]*signature|auth|appid)=([\\w%.~+/=-]+)",
+                            "(?i)://[^\\s\"]{0,100}hooks?[./][\\w./-]{0,200}/([\\w-]{20,})")
+                    .map(Pattern::compile)
+                    .toList();
+
     private static final int MIN_DISTINCTIVE = 6;
 
     /// From this length on, a value is also masked inside of a longer word.
     private static final int MIN_UNMISTAKABLE = 12;
 
+    private static final int MIN_KEY_IN_PATH = 20;
+    private static final int MAX_LABEL = 100;
+
     private final Set<String> values = new HashSet<>();
     private final Set<String> publicNames = new HashSet<>();
+
+    /// What a description says about a name, in small letters: whether its values are secret.
+    private final Map<String, Boolean> declared = new HashMap<>();
+
+    /// The places of the names that are declared secret.
+    private final List<Pattern> declaredPlaces = new ArrayList<>();
 
     /// The distinctive values by their first characters. A run can have thousands of session tokens.
     private final Map<String, Set<String>> byPrefix = new HashMap<>();
 
     private final BitSet firstCharacters = new BitSet();
 
-    /// Adds the value of a variable or setting if its name says that it is secret, and otherwise the passwords in it, as in a URL.
+    /// Overrides the guess for variables, fields, parameters and headers with this name. Call it before their values are added.
+    public synchronized void declare(String name, boolean isSecret) {
+        if (declared.put(name.toLowerCase(Locale.ROOT), isSecret) == null && isSecret) {
+            declaredPlaces.add(
+                    Pattern.compile(
+                            "(?i)(?<![\\w-])"
+                                    + Pattern.quote(name)
+                                    + "(?:"
+                                    + ASSIGNED
+                                    + "|: )"
+                                    + VALUE));
+        }
+    }
+
+    /// Adds the value of a variable or setting if its name says that it is secret, and otherwise the credentials in it, as in a URL.
     public synchronized void addVariable(String name, String value) {
-        if (PUBLIC_NAME.matcher(name).matches()) {
+        Boolean isSecret = declared.get(name.toLowerCase(Locale.ROOT));
+        if (isSecret != null) {
+            if (isSecret) {
+                values.add(value);
+                maskEverywhere(value);
+            }
+        } else if (PUBLIC_NAME.matcher(name).matches()) {
             publicNames.add(value);
-        } else if (SECRET_NAME.matcher(name).find() && !SETTING_NAME.matcher(name).find()) {
+        } else if (isSecret(name, value)) {
             add(value);
         } else {
             addLabelled(value);
+            addKeysInPaths(name, value);
         }
+    }
+
+    private static boolean isSecret(String name, String value) {
+        if (SETTING_NAME.matcher(name).find() || name.equals("PWD")) {
+            return false;
+        }
+        boolean namesSomething =
+                ONE_WORD.matcher(value).matches()
+                        || (NAMING_KEY.matcher(name).find() && !looksRandom(value));
+        return SECRET_NAME.matcher(name).find()
+                || (KEY_NAME.matcher(name).find() && !namesSomething);
+    }
+
+    private void addKeysInPaths(String name, String value) {
+        for (MatchResult url : URL_PATH.matcher(value).results().toList()) {
+            boolean isHook = HOOK.matcher(name + " " + url.group()).find();
+            Stream.of(url.group(1).split("/"))
+                    .filter(part ->
+                            looksRandom(part)
+                                    && (isHook || part.length() >= MIN_KEY_IN_PATH)
+                                    && !part.contains("."))
+                    .forEach(this::add);
+        }
+    }
+
+    /// Whether it is long, and has more in it than words and small numbers, unlike `order-17` or `orders.v2.created`.
+    private static boolean looksRandom(String value) {
+        return value.length() >= MIN_UNMISTAKABLE
+                && !value.contains("{")
+                && !Stream.of(value.split("[^A-Za-z0-9]+"))
+                        .allMatch(part ->
+                                part.matches("[A-Z]?[a-z]{0,16}\\d{0,2}|\\d{1,6}|[A-Z]{1,10}"));
     }
 
     /// A copy that also knows each value in another form.
     public synchronized Secrets withVariants(UnaryOperator<String> variant) {
         Secrets copy = new Secrets();
         copy.publicNames.addAll(publicNames);
+        declared.forEach(copy::declare);
         for (String value : values) {
             copy.add(value);
             copy.add(variant.apply(value));
@@ -129,7 +223,7 @@ public final class Secrets {
     }
 
     /// Adds what a text itself calls a password or token.
-    void addLabelled(String text) {
+    public void addLabelled(String text) {
         var unused =
                 replaceInPlaces(
                         text,
@@ -140,7 +234,13 @@ public final class Secrets {
     }
 
     public synchronized void add(String value) {
-        if (!values.add(value) || !isDistinctive(value)) {
+        if (values.add(value) && isDistinctive(value)) {
+            maskEverywhere(value);
+        }
+    }
+
+    private void maskEverywhere(String value) {
+        if (value.length() < MIN_DISTINCTIVE) {
             return;
         }
         String inJson = value.replace("\\", "\\\\").replace("\"", "\\\"");
@@ -195,12 +295,22 @@ public final class Secrets {
     }
 
     private synchronized String replaceInPlaces(String text, UnaryOperator<String> replacement) {
+        for (Pattern place : declaredPlaces) {
+            text = replace(place, text, replacement);
+        }
         if (HINTS.stream().noneMatch(text.toLowerCase(Locale.ROOT)::contains)) {
             return text;
         }
         text = AUTH_EVENT.matcher(text).replaceAll("$1" + MASK);
         for (Pattern place : PASSWORD_PLACES) {
             text = replace(place, text, replacement);
+        }
+        for (Pattern place : KEY_PLACES) {
+            text =
+                    replace(
+                            place,
+                            text,
+                            value -> looksRandom(value) ? replacement.apply(value) : value);
         }
         return replace(
                 TOKEN_PLACE,
@@ -211,13 +321,25 @@ public final class Secrets {
                                 : value);
     }
 
-    private static String replace(Pattern place, String text, UnaryOperator<String> replacement) {
+    private String replace(Pattern place, String text, UnaryOperator<String> replacement) {
         return place.matcher(text)
                 .replaceAll(match ->
                         Matcher.quoteReplacement(
-                                text.substring(match.start(), match.start(1))
-                                        + replacement.apply(match.group(1))
-                                        + text.substring(match.end(1), match.end())));
+                                isDeclaredPublic(text, match.start(1))
+                                        ? match.group()
+                                        : text.substring(match.start(), match.start(1))
+                                                + replacement.apply(match.group(1))
+                                                + text.substring(match.end(1), match.end())));
+    }
+
+    /// Whether the description says that the name before this value is no secret.
+    private boolean isDeclaredPublic(String text, int value) {
+        if (declared.isEmpty()) {
+            return false;
+        }
+        Matcher label = LABEL.matcher(text).region(Math.max(0, value - MAX_LABEL), value);
+        return label.find()
+                && !declared.getOrDefault(label.group(1).toLowerCase(Locale.ROOT), true);
     }
 
     private String withoutDistinctive(String text) {

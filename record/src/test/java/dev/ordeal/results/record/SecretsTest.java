@@ -49,6 +49,15 @@ final class SecretsTest {
                     refused swordfish for swordfish_orders   | refused *** for swordfish_orders
                     Xs3/cr"..t-0123456789.                   | X***.
                     /s3%2Fcr%22%C3%A9t-0123456789            | /***
+                    Server=db;Uid=sa;Pwd=hunter2;Pool=1      | Server=db;Uid=sa;Pwd=***;Pool=1
+                    login?user=ann&pw=hunter2                | login?user=ann&pw=***
+                    DB_PW=hunter2                            | DB_PW=***
+                    https://examplePublicKey@errors.test/1   | https://***@errors.test/1
+                    https://sk_live_4eC39Hq:@pay.test/v1     | https://***:@pay.test/v1
+                    nats://s3cr3tT0k3n77@bus:4222            | nats://***@bus:4222
+                    GET /maps?q=a&key=AIzaSyD4x9Qm27LpT      | GET /maps?q=a&key=***
+                    /blob?sv=2&sig=Zm9vYmFy%2BYmF6cXV4       | /blob?sv=2&sig=***
+                    https://hooks.test/a/B1/x7Kq2mZp9Lw4Rt8Yv3Nb6 | https://hooks.test/a/B1/***
                     cut at s3/cr"é…                          | cut at ***…
                     """)
     void credentialsAreMasked(String text, String masked) {
@@ -61,6 +70,10 @@ final class SecretsTest {
             strings = {
                 "UPDATE box_order SET kind = 'box'",
                 "results/tickets/report.html",
+                "PWD=/srv/app1",
+                "postgres://application@db/shop",
+                "GET /items?key=order-17&sort_key=created_at_descending",
+                "POST http://api:8000/webhooks/stripe/payment_intent_succeeded",
                 "{\"token\": 34, \"idempotency_key\": \"order-17\"}",
                 "waits 3600000 ms for key.pem",
                 "password authentication failed for user \"box\"",
@@ -69,6 +82,43 @@ final class SecretsTest {
             })
     void otherTextStays(String text) {
         assertThat(secrets.masked(text)).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DB_PW, hunter22, hunter22, ***",
+        "MYSQL_PWD, hunter22, hunter22, ***",
+        "PWD, /srv/app1, /srv/app1, /srv/app1",
+        "STRIPE_KEY, sk_test_abcdef, sk_test_abcdef, ***",
+        "SIGNING_KEY, swordtail, swordtail, ***",
+        "ROUTING_KEY, orders, orders, orders",
+        "EVENTS_KEY, orders, orders, orders",
+        "ROUTING_KEY, orders.v2.created, orders.v2.created, orders.v2.created",
+        "ALERT_ROUTING_KEY, 9f86d081884c7d65, 9f86d081884c7d65, ***",
+        "CHAT_WEBHOOK_URL, https://chat.test/in/aB3dE5fG7hJ9, aB3dE5fG7hJ9, ***",
+        "PAY_WEBHOOK_URL, http://api/webhooks/payments, payments, payments",
+        "RPC_URL, https://rpc.test/v3/9f86d081884c7d659a2feaa0, 9f86d081884c7d659a2feaa0, ***",
+        "ERRORS_DSN, https://examplePublicKey@errors.test/1, examplePublicKey, ***"
+    })
+    void aVariableIsSecretByItsNameAndItsValue(
+            String name, String value, String part, String shown) {
+        secrets.addVariable(name, value);
+
+        assertThat(secrets.masked("saw " + part + " today")).isEqualTo("saw " + shown + " today");
+    }
+
+    @Test
+    void aDescriptionOverridesTheGuess() {
+        secrets.declare("PIN", true);
+        secrets.declare("page_token", false);
+        secrets.addVariable("PIN", "48151623");
+        secrets.addVariable("PAGE_TOKEN", "chapter-two");
+
+        assertThat(
+                        secrets.masked(
+                                "48151623 chapter-two {\"pin\": 42, \"spin\": 1} ?page_token=abc123xyz&token=abc123xyz"))
+                .isEqualTo(
+                        "*** chapter-two {\"pin\": ***, \"spin\": 1} ?page_token=abc123xyz&token=***");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.ordeal.systems.yaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.systems.compose.ProjectFiles;
 import java.nio.file.Path;
@@ -19,6 +20,9 @@ final class ConfiguredValues {
     static List<Map.Entry<String, String>> of(Path description) {
         ConfiguredValues found = new ConfiguredValues();
         JsonNode root = YamlJson.of(new YamlFile(description).root(), problem -> {});
+        if (root instanceof ObjectNode keys) {
+            keys.remove("secrets"); // It has names, and no values.
+        }
         found.add("", root);
         root.path("services")
                 .fieldNames()

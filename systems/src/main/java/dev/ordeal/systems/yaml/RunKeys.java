@@ -6,10 +6,11 @@ import java.time.format.DateTimeParseException;
 import java.time.format.ResolverStyle;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
-/// The keys `cluster` and `date`.
-record RunKeys(Optional<String> cluster, Optional<LocalDate> date) {
+/// The keys `cluster`, `date` and `secrets`.
+record RunKeys(Optional<String> cluster, Optional<LocalDate> date, Map<String, Boolean> secrets) {
     private static final List<String> CLUSTERS =
             List.of("virtual", "attach", "process", "netns", "docker", "one-jvm");
 
@@ -21,7 +22,8 @@ record RunKeys(Optional<String> cluster, Optional<LocalDate> date) {
     static RunKeys read(Section file) {
         return new RunKeys(
                 file.optionalText("cluster").map(typed -> cluster(file, typed)),
-                file.optionalText("date").flatMap(typed -> date(file, typed)));
+                file.optionalText("date").flatMap(typed -> date(file, typed)),
+                file.map("secrets", (names, name) -> names.flag(name).orElseThrow()));
     }
 
     private static String cluster(Section file, String typed) {

@@ -201,6 +201,11 @@ class YamlSystem extends DescribedSystem
     }
 
     @Override
+    public Map<String, Boolean> secretNames() {
+        return description.run.secrets();
+    }
+
+    @Override
     public Optional<LocalDate> date() {
         return description.run.date();
     }

@@ -1,11 +1,14 @@
 package dev.ordeal.workloads.session;
 
 import dev.ordeal.nemesis.system.InvalidSystemException;
+import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.Secrets;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Tells [Secrets#KNOWN] the passwords in the environment and in a system's configuration, before anything about a run is shown.
@@ -18,18 +21,20 @@ public final class SystemSecrets {
         if (!REGISTERED.add(system)) {
             return;
         }
-        System.getenv().forEach(Secrets.KNOWN::addVariable);
-        if (RunOrigin.isDescription(system)) {
-            try {
-                Systems.named(system)
-                        .map(TestedSystem::configuration)
-                        .orElse(List.of())
-                        .forEach(setting ->
-                                Secrets.KNOWN.addVariable(setting.getKey(), setting.getValue()));
-            } catch (InvalidSystemException e) {
-                // A run reports this itself, and a record can be judged without its description.
-                REGISTERED.remove(system);
+        List<Map.Entry<String, String>> configuration = List.of();
+        try {
+            Optional<TestedSystem> described =
+                    RunOrigin.isDescription(system) ? Systems.named(system) : Optional.empty();
+            if (described.isPresent()) {
+                RunPreferences.of(described.get()).secretNames().forEach(Secrets.KNOWN::declare);
+                configuration = described.get().configuration();
             }
+        } catch (InvalidSystemException e) {
+            // A run reports this itself, and a record can be judged without its description.
+            REGISTERED.remove(system);
         }
+        System.getenv().forEach(Secrets.KNOWN::addVariable);
+        configuration.forEach(
+                setting -> Secrets.KNOWN.addVariable(setting.getKey(), setting.getValue()));
     }
 }

@@ -20,6 +20,8 @@ final class TrialText {
         this.isRaw = isRaw;
         if (!isRaw) {
             report.secrets().forEach(Secrets.KNOWN::add);
+            // A token that one line labels may be in others without its label.
+            report.entries().forEach(entry -> entry.lines().forEach(Secrets.KNOWN::addLabelled));
         }
     }
 
