@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// While the pool is frozen, programs can write and read, but syncs wait.
 ///
 /// ```
-/// disk-PID.img → pool/disk-PID.img → disk/data → data
+/// ordeal-disk-PID.img → pool/ordeal-disk-PID.img → disk/data → data
 /// ```
 ///
 /// A node in a mount namespace of its own sees the disk if it has a copy of the mounts, made after [#share(Path)], or if it gets its
@@ -43,7 +43,8 @@ final class LoopDisk implements AutoCloseable {
 
     /// The name of the file has the id of the process that made it, so that a later one can remove what is left over.
     private static final Pattern FILE =
-            Pattern.compile("(?<cluster>/.+)/[^/]+/disk-(?<process>\\d+)\\.img( \\(deleted\\))?");
+            Pattern.compile(
+                    "(?<cluster>/.+)/[^/]+/ordeal-disk-(?<process>\\d+)\\.img( \\(deleted\\))?");
 
     private static final int LEAST_ROOM_BYTES = 1 << 16;
 
@@ -92,7 +93,7 @@ final class LoopDisk implements AutoCloseable {
 
     private LoopDisk(Path folder) {
         this.folder = folder;
-        this.names = Map.of("IMAGE", "disk-" + ProcessHandle.current().pid() + ".img");
+        this.names = Map.of("IMAGE", "ordeal-disk-" + ProcessHandle.current().pid() + ".img");
     }
 
     /// Why there can be no such disks here; empty if there can be. The first call takes a tenth of a second.

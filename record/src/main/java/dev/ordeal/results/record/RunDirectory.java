@@ -2,10 +2,12 @@ package dev.ordeal.results.record;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -79,17 +81,39 @@ public record RunDirectory(Path path) {
         return directory;
     }
 
-    /// Points `results/latest` at this run. The change is atomic: readers find the previous run or this one.
+    /// Points `results/latest` at this run. The change is atomic: readers find the previous run or this one. A file or link of that name which
+    /// is not ours stays.
     public void publish() {
         Path latest = path.resolveSibling("../latest").normalize();
         Path fresh = path.resolveSibling("../.latest-" + path.getFileName()).normalize();
         try {
+            if (Files.exists(latest, LinkOption.NOFOLLOW_LINKS) && !leadsToARun(latest)) {
+                return;
+            }
             Files.deleteIfExists(fresh);
             Files.createSymbolicLink(fresh, Path.of("runs").resolve(path.getFileName()));
             Files.move(fresh, latest, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new RecordException(
                     "cannot point " + latest + " at this run (" + reason(e) + ")", e);
+        }
+    }
+
+    private static boolean leadsToARun(Path link) throws IOException {
+        return Files.isSymbolicLink(link)
+                && Files.readSymbolicLink(link).toString().matches("(.*/)?runs/[^/]+/?");
+    }
+
+    /// Whether Ordeal wrote this folder. Other programs may have a `results/runs` with a `spec.json`, too.
+    public boolean isRun() {
+        try {
+            return Files.isRegularFile(spec())
+                    && ((String.valueOf(path.getFileName()).matches("\\d{8}-\\d{6}-.+")
+                                    && Files.isDirectory(nodes()))
+                            || Files.readString(spec(), StandardCharsets.ISO_8859_1)
+                                    .contains("\"originNanos\""));
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -33,6 +33,13 @@ public final class Reports {
     public static void write(RunDirectory directory, RunFacts facts, ReportedRun run) {
         Path file = directory.verdict();
         try {
+            // A record of somebody else may have links to any file of the user.
+            for (Path report :
+                    List.of(file, directory.junit(), directory.report(), directory.story())) {
+                if (Files.isSymbolicLink(report)) {
+                    Files.delete(report);
+                }
+            }
             VerdictJson.write(file, run.judgement());
             file = directory.junit();
             Files.writeString(file, JUnitReport.of(run));

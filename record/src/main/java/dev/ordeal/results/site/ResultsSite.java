@@ -91,7 +91,9 @@ public record ResultsSite(Path results) {
                 // The lock ends with the file.
                 var unused = file.lock();
                 List<Run> runs = runs(changed);
-                Folders.replaceFile(list(), lines(runs));
+                if (isOurList()) {
+                    Folders.replaceFile(list(), lines(runs));
+                }
                 if (!Files.exists(page()) || isOurs()) {
                     Folders.replaceFile(page(), html(runs));
                 }
@@ -135,7 +137,7 @@ public record ResultsSite(Path results) {
             Run run = known.get(name);
             if (run != null && !run.isUnfinished() && !changed.contains(name)) {
                 runs.add(run);
-            } else if (Files.exists(directory(name).spec())) {
+            } else if (directory(name).isRun()) {
                 runs.add(new Run(name, RunSummary.read(directory(name))));
             }
         }
@@ -176,6 +178,13 @@ public record ResultsSite(Path results) {
             lines.append(StoredJson.JSON.writeValueAsString(run)).append('\n');
         }
         return lines.toString();
+    }
+
+    /// Whether it is missing, empty, or has at least a part of one of our lines.
+    private boolean isOurList() throws IOException {
+        String text =
+                Files.exists(list()) ? Files.readString(list(), StandardCharsets.ISO_8859_1) : "";
+        return text.isBlank() || (text.contains("\"summary\":{") && text.contains("\"verdict\":"));
     }
 
     private boolean isOurs() throws IOException {

@@ -9,6 +9,7 @@ import dev.ordeal.results.report.RunSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -134,6 +135,22 @@ final class ResultsSiteTest {
         assertThat(results)
                 .isDirectoryNotContaining(
                         file -> file.getFileName().toString().matches("\\..*\\d"));
+    }
+
+    @Test
+    void theResultsOfAnotherProgramAreNeitherReplacedNorPruned() throws IOException {
+        Path experiment = Files.createDirectories(results.resolve("runs/20200101-120000-training"));
+        Files.writeString(experiment.resolve("spec.json"), "{\"epochs\": 3}");
+        Path list = Files.writeString(results.resolve("runs.jsonl"), "{\"loss\": 0.1}");
+        Path latest = Files.writeString(results.resolve("latest"), "training");
+        SampleRuns.write(results, 1).publish();
+
+        ResultsSite site = new ResultsSite(results);
+        site.delete(site.beyond(new Retention(0, Duration.ZERO, 0, true)));
+
+        assertThat(experiment.resolve("spec.json")).exists();
+        assertThat(list).hasContent("{\"loss\": 0.1}");
+        assertThat(latest).hasContent("training");
     }
 
     @Test
