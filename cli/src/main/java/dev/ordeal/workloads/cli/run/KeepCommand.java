@@ -4,14 +4,17 @@ import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.RunPath;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.regression.Regression;
 import dev.ordeal.workloads.regression.RegressionFile;
 import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.triage.BugId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.UnaryOperator;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,12 +56,20 @@ public final class KeepCommand extends OrdealCommand {
     @Option(names = "--force", description = "Replace the file if it exists.")
     private boolean force;
 
+    @Option(
+            names = "--system",
+            paramLabel = "FILE",
+            description =
+                    "The ordeal.yaml that the file is to test. Default: the one with which the run was made.")
+    private @Nullable String system;
+
     @Mixin private PluginsOption plugins;
 
     @Override
     public Integer call() throws IOException {
         Plans.loadPlugins(run, plugins);
-        Regression finding = Plans.finding(run, UnaryOperator.identity());
+        Regression finding =
+                Plans.finding(run, stored -> Objects.requireNonNullElse(system, stored));
         WrongArgument.when(
                 Plans.runOf(run).isEmpty(),
                 "%s is only a plan: run ordeal retest on it, and keep the run that it records",
@@ -67,6 +78,7 @@ public final class KeepCommand extends OrdealCommand {
         if (bug == null) {
             throw new WrongArgument("%s is not violated: there is nothing to keep", run);
         }
+        requireSameSystem(finding.plan().spec());
         Path file =
                 target.toString().endsWith(".json") ? target : target.resolve(bug.id() + ".json");
         WrongArgument.when(
@@ -77,6 +89,8 @@ public final class KeepCommand extends OrdealCommand {
             throw new WrongArgument(e);
         }
         out().printf("kept in %s: %s%n", file, bug.title());
+        RunOrigin.descriptionOf(finding.plan().spec())
+                .ifPresent(description -> out().println("it tests " + description));
         int operations = finding.plan().plan().arrivals().size();
         if (operations > MANY_OPERATIONS) {
             out().printf(
@@ -85,5 +99,22 @@ public final class KeepCommand extends OrdealCommand {
         }
         out().println("to test it: " + Program.command("retest", file));
         return 0;
+    }
+
+    /// Without the run's own description, that of the current directory stands in. A retest of another project would always pass.
+    private void requireSameSystem(RunSpec spec) {
+        if (system == null
+                && RunOrigin.isDescription(spec.system())
+                && Plans.ownDescription(run).isEmpty()) {
+            String tested =
+                    Objects.requireNonNullElse(
+                            Plans.runOf(run).orElseThrow().facts().system(), spec.systemName());
+            WrongArgument.when(
+                    !spec.systemName().equals(tested),
+                    "the run tested %s, but %s describes %s: name the right description with --system",
+                    tested,
+                    spec.system(),
+                    spec.systemName());
+        }
     }
 }

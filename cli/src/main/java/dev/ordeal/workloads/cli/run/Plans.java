@@ -8,6 +8,7 @@ import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.regression.Regression;
 import dev.ordeal.workloads.regression.RegressionFile;
+import dev.ordeal.workloads.session.RunOrigin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,10 +35,35 @@ public final class Plans {
         return Files.isDirectory(path) ? RunDirectory.open(path).plan() : path;
     }
 
-    /// Reads a plan with the plugins of its run.
+    /// Reads a plan with the plugins and the description of its run.
     static Scenario given(Path path, PluginsOption plugins) {
         loadPlugins(path, plugins);
+        return WrongArgument.ifRefused(
+                () -> RegressionFile.read(file(path), stored -> ownSystem(path, stored)).plan());
+    }
+
+    /// The same, but with the description of the current directory if that has one at the path which the plan names.
+    static Scenario givenHere(Path path, PluginsOption plugins) {
+        loadPlugins(path, plugins);
         return WrongArgument.ifRefused(() -> read(file(path)));
+    }
+
+    /// The description with which the run of a plan was made; empty if it is gone, or if the run is somebody else's.
+    static Optional<Path> ownDescription(Path path) {
+        Path plan = file(path);
+        return RunOrigin.in(directoryOf(plan))
+                .filter(origin -> plan.endsWith("plan.json") && origin.belongsToUser())
+                .map(origin -> Path.of(origin.description()))
+                .filter(Files::isRegularFile);
+    }
+
+    /// A plan has the path that the user typed, which in the current directory may be another project's.
+    static String ownSystem(Path path, String stored) {
+        Path here = Path.of(stored).toAbsolutePath().normalize();
+        return ownDescription(path)
+                .filter(own -> !own.equals(here))
+                .map(Path::toString)
+                .orElse(stored);
     }
 
     static void loadPlugins(Path path, PluginsOption plugins) {
@@ -68,7 +94,8 @@ public final class Plans {
     /// @param system as for [RegressionFile#read(Path, UnaryOperator)]
     public static Regression finding(Path path, UnaryOperator<String> system) {
         return WrongArgument.ifRefused(() -> {
-            Regression stored = RegressionFile.read(file(path), system);
+            Regression stored =
+                    RegressionFile.read(file(path), named -> system.apply(ownSystem(path, named)));
             return runOf(path).map(run -> Regression.ofRun(stored.plan(), run)).orElse(stored);
         });
     }

@@ -123,7 +123,15 @@ public final class ReplayCommand extends OrdealCommand {
                         ? !command.isEmpty()
                         : command.isEmpty() || at == null || debug != null,
                 "to run a command on a node, write  RUN --at 2.1s --exec NODE -- COMMAND, without --debug");
-        Scenario recorded = Plans.given(plan, record.plugins);
+        Scenario recorded = Plans.givenHere(plan, record.plugins);
+        String described = recorded.spec().system();
+        String own = Plans.ownSystem(plan, described);
+        if (!own.equals(described)) {
+            record.messages()
+                    .printf(
+                            "replaying with %s of this directory; the run was made with %s%n",
+                            described, own);
+        }
         ClusterKind kind = recorded.spec().cluster();
         if (cluster != null) {
             kind = Clusters.kind(cluster, ClusterKind.values());
