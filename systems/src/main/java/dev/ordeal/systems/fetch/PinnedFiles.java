@@ -64,16 +64,31 @@ record PinnedFiles(URI central, Path repository, ProxySelector proxies, List<Pin
     public void into(Path folder) throws IOException {
         for (Pin pin : pins) {
             Path file = folder.resolve(Path.of(pin.path()).getFileName());
-            Path local = repository.resolve(pin.path());
+            Path byHand = folder.resolveSibling(file.getFileName());
+            Path local = Files.isRegularFile(byHand) ? byHand : repository.resolve(pin.path());
             if (Files.isRegularFile(local) && sha256(local).equals(pin.sha256)) {
                 Files.copy(local, file);
             } else {
-                download(pin, file);
+                downloadOrExplain(pin, file, byHand);
             }
             if (pin.artifact.startsWith("archive:")) {
                 unpack(file, folder);
                 Files.delete(file);
             }
+        }
+    }
+
+    private void downloadOrExplain(Pin pin, Path file, Path byHand) throws IOException {
+        try {
+            download(pin, file);
+        } catch (IOException e) {
+            String advice =
+                    Files.exists(byHand)
+                            ? "%s is not that file, whose SHA-256 is %s"
+                                    .formatted(byHand, pin.sha256)
+                            : "Without a download, get %s from Maven Central and save it as %s"
+                                    .formatted(pin.path(), byHand);
+            throw new IOException(e.getMessage() + ". " + advice, e);
         }
     }
 

@@ -107,6 +107,19 @@ final class FetchedTest {
     }
 
     @Test
+    void aFailedDownloadSaysWhereToPutTheJar() throws IOException {
+        Path byHand = folder.resolve("cache/thing/a-1.0.jar");
+        files.put("/m/org/some/b/2.0/b-2.0.jar", "hello");
+        assertRefused(
+                "HTTP 404",
+                "get org/some/a/1.0/a-1.0.jar from Maven Central and save it as " + byHand);
+
+        Files.writeString(byHand, "hello");
+
+        assertThat(fetched().folder().resolve("a-1.0.jar")).hasContent("hello");
+    }
+
+    @Test
     void aWrongFileIsRefused() throws IOException {
         files.put("/m/org/some/a/1.0/a-1.0.jar", "hello");
         files.put("/m/org/some/b/2.0/b-2.0.jar", "jello");

@@ -1,6 +1,6 @@
 package dev.ordeal.workloads.cli.doctor;
 
-import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.SystemOption;
@@ -10,11 +10,11 @@ import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.session.ExitCode;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,13 +26,14 @@ public final class SystemsCommand extends OrdealCommand {
     @Parameters(
             paramLabel = "NAME",
             arity = "0..*",
-            description = "Only these systems (zookeeper) or versions (zookeeper@3.9.3).")
+            description =
+                    "Only these systems (zookeeper) or versions (zookeeper@3.9.3), or an ordeal.yaml.")
     private List<String> names = List.of();
 
     @Option(
             names = "--download",
             description =
-                    "Download the named systems now, so that later runs need no network. A name without a version means all versions.")
+                    "Download the named systems, or the JDBC driver of an ordeal.yaml, now, so that later runs need no network. A name without a version means all versions.")
     private boolean download;
 
     @Override
@@ -58,14 +59,12 @@ public final class SystemsCommand extends OrdealCommand {
     }
 
     private void fetch(TestedSystem system) {
-        if (system instanceof Downloaded one && !one.download().present()) {
-            out().printf("downloading %s%n", one.download().contents());
-            try {
-                one.download().folder();
-            } catch (IOException e) {
-                throw new ClusterException(String.valueOf(e.getMessage()), e);
-            }
-        }
+        Stream<Download> program =
+                system instanceof Downloaded one ? Stream.of(one.download()) : Stream.empty();
+        Stream.concat(program, system.clientLibraries().stream())
+                .filter(files -> !files.present())
+                .forEach(files -> out().printf("downloading %s%n", files.contents()));
+        LiveCluster.download(system);
     }
 
     private static void describe(TestedSystem system, List<TestedSystem> all, PrintWriter out) {
@@ -84,6 +83,9 @@ public final class SystemsCommand extends OrdealCommand {
                 out.printf("  %-10s %s%n", one.download().version(), state(one.download()));
             }
         }
+        system.clientLibraries()
+                .forEach(driver ->
+                        out.printf("  driver     %s %s%n", driver.version(), state(driver)));
         Map<String, Object> modes = new TreeMap<>();
         all.forEach(version -> version.modes().forEach(modes::putIfAbsent));
         modes.forEach((mode, change) -> out.printf("  --mode %s: %s%n", mode, change));
