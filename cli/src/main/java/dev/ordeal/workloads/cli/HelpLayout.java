@@ -35,7 +35,7 @@ enum HelpLayout {
 
     private static final List<Group> COMMANDS =
             List.of(
-                    new Group("Get started", "init try doctor systems"),
+                    new Group("Get started", "init try doctor systems cache"),
                     new Group("Find bugs", "run explore check nightly"),
                     new Group("Work on a bug", "replay shrink keep retest bisect"),
                     new Group("Inspect results", "results serve timing export verify merge"));

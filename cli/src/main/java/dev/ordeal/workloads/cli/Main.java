@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.workloads.cli.check.CheckCommand;
 import dev.ordeal.workloads.cli.check.VerifyCommand;
+import dev.ordeal.workloads.cli.doctor.CacheCommand;
 import dev.ordeal.workloads.cli.doctor.DoctorCommand;
 import dev.ordeal.workloads.cli.doctor.SystemsCommand;
 import dev.ordeal.workloads.cli.init.ClassPathCommand;
@@ -92,6 +93,7 @@ public final class Main implements BinaryOutput {
         BisectCommand.class,
         DoctorCommand.class,
         SystemsCommand.class,
+        CacheCommand.class,
         SchemaCommand.class,
         CompletionCommand.class,
         ClassPathCommand.class
@@ -253,6 +255,9 @@ public final class Main implements BinaryOutput {
             String[] typed = parsed.originalArgs().toArray(String[]::new);
             var wrong = new ParameterException(command, failure.getMessage(), failure.getCause());
             return reportBadArguments(wrong, typed);
+        }
+        if (Failure.unwrapped(failure) instanceof InvalidSystemException invalid) {
+            return Ordeal.print(invalid, command.getErr());
         }
         command.getErr().println(Failure.inOneLineWithDetails(failure, parsed.originalArgs()));
         return ExitCode.FAILED.number();

@@ -1,6 +1,6 @@
 package dev.ordeal.systems.fetch;
 
-import dev.ordeal.nemesis.cluster.UserFolder;
+import dev.ordeal.nemesis.cluster.UserCache;
 import dev.ordeal.nemesis.system.Download;
 import java.io.File;
 import java.io.IOException;
@@ -73,9 +73,7 @@ public record Fetched(
 
     /// The folder for all downloads and images.
     public static Path userCache() {
-        String named = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
-        Path caches = named.startsWith("/") ? Path.of(named) : UserFolder.cache();
-        return caches.resolve("ordeal").resolve("systems");
+        return UserCache.directory().resolve("systems");
     }
 
     /// The folder with the files. The download comes first: a cluster does it before it launches nodes.

@@ -117,8 +117,9 @@ record Engine(String program, ImageCache cache) {
         if (!Files.isRegularFile(build.dockerfile())) {
             throw new IOException("there is no file " + build.dockerfile());
         }
+        // With containerd's image store, the id of an image without a tag cannot be looked up.
+        String tag = BuiltImages.tagOf(build.toString());
         try (ImageCache.Scratch scratch = cache.scratch()) {
-            Path id = scratch.path().resolve("id");
             Path context = build.context().toRealPath();
             if (hasResults(context, DEEPEST_RESULTS)) {
                 context = scratch.path().resolve("context");
@@ -133,17 +134,40 @@ record Engine(String program, ImageCache cache) {
                             List.of(
                                     "build",
                                     "--force-rm",
-                                    "--iidfile",
-                                    id.toString(),
+                                    "--tag=" + tag,
+                                    "--label=" + BuiltImages.LABEL + "=true",
                                     "-f",
                                     dockerfile.toString()));
             words.addAll(build.options());
             words.add(context.toString());
-            String unused = run(words);
-            return Files.readString(id).strip();
+            runUntilExit(words, "--tag=" + tag);
+            return id(tag);
         } catch (Commands.Failed e) {
             // Not its command line, whose arguments may be secrets.
             throw new IOException(build.dockerfile() + " cannot be built: " + e.lastWords());
+        }
+    }
+
+    /// Runs a build that ends with this process, also if a signal ends that.
+    ///
+    /// @param mark an argument by which the build's process is found
+    private void runUntilExit(List<String> words, String mark) throws IOException {
+        Thread hook =
+                new Thread(() ->
+                        ProcessHandle.current()
+                                .descendants()
+                                .filter(child ->
+                                        child.info().commandLine().orElse("").contains(mark))
+                                .forEach(ProcessHandle::destroy));
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            String unused = run(words);
+        } finally {
+            try {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            } catch (IllegalStateException exiting) {
+                // The hook has ended the build.
+            }
         }
     }
 

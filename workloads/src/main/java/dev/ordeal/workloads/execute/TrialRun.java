@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.cluster.UserCache;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -40,6 +41,7 @@ public final class TrialRun {
         if (plan.spec().cluster().isVirtual()) {
             return inVirtualTime(plan, spec, nodes, cancellation);
         }
+        UserCache.markInUse();
         EventLoop loop = new EventLoop();
         Runnable interrupt =
                 () -> {
@@ -58,7 +60,8 @@ public final class TrialRun {
         if (plan.spec().cluster() != ClusterKind.JVM) {
             LinuxCluster.requireMachine();
         }
-        List<String> options = new ArrayList<>(LiveClusters.options(plan.spec().cluster(), spec));
+        List<String> options =
+                new ArrayList<>(Preparation.run(plan.spec().cluster(), spec, cancellation));
         options.add("-D" + PROPERTY + "=true");
         SimulatedJvm jvm = SimulatedJvm.start(options);
         Cancellation.Registration stop = cancellation.onCancel(jvm::kill);

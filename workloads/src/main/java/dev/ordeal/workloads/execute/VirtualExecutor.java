@@ -19,6 +19,7 @@ import dev.ordeal.workloads.session.RunInputs;
 import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.session.UserChecks;
 import dev.ordeal.workloads.sim.Coverage;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -47,7 +48,20 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
     }
 
     private Outcome runOnce(Scenario plan, Map<String, EarlierResult> earlier) {
-        SimulatedJvm jvm = SimulatedJvm.idleOrNew(LiveClusters.options(plan));
+        List<String> options;
+        try {
+            options =
+                    Preparation.run(
+                            plan.spec().cluster(),
+                            LiveClusters.spec(plan, Path.of("")),
+                            cancellation);
+        } catch (ClusterException e) {
+            if (cancellation.isCancelled()) {
+                return Outcome.empty(Outcome.Cut.CANCELLED);
+            }
+            throw e;
+        }
+        SimulatedJvm jvm = SimulatedJvm.idleOrNew(options);
         try {
             Outcome.Cut cut = attempt(jvm, plan).orElse(null);
             boolean hasHistory =

@@ -14,7 +14,6 @@ import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
-import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.RunInputs;
 import dev.ordeal.workloads.session.UserChecks;
@@ -202,6 +201,7 @@ final class VirtualRecording {
     }
 
     private List<String> options() {
-        return LiveClusters.options(session.plan().spec().cluster(), session.clusterSpec());
+        return Preparation.run(
+                session.plan().spec().cluster(), session.clusterSpec(), cancellation);
     }
 }

@@ -54,10 +54,6 @@ public final class LiveClusters {
         };
     }
 
-    public static List<String> options(Scenario scenario) {
-        return options(scenario.spec().cluster(), spec(scenario, Path.of("")));
-    }
-
     /// The options of the JVM in which such a cluster runs in virtual time.
     public static List<String> options(ClusterKind kind, ClusterSpec spec) {
         return kind == ClusterKind.JVM ? JvmCluster.options(spec) : LinuxCluster.options(spec);
