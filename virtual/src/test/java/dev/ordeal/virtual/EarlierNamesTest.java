@@ -2,6 +2,7 @@ package dev.ordeal.virtual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.virtual.agent.SimulatingJvm;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,7 @@ final class EarlierNamesTest {
 
     @Test
     void itStartsANodeAndTakesItsPower() throws IOException, InterruptedException {
+        SimulatingJvm.assumeInstalled();
         List<String> command =
                 new ArrayList<>(
                         ChildJvm.command(List.of(), ChildJvm.classPath(), Tester.class.getName()));

@@ -21,9 +21,9 @@ final class EmptyIsAbsent implements Hooks {
     public Consumer<Response> answers(Consumer<Response> client) {
         return response ->
                 client.accept(
-                        response instanceof Response.Done(var value, var elements, long index)
-                                        && "".equals(value)
-                                ? new Response.Done(null, elements, index)
+                        // javac 21 crashes on a record pattern with var in this place.
+                        response instanceof Response.Done done && "".equals(done.value())
+                                ? new Response.Done(null, done.elements(), done.index())
                                 : response);
     }
 }

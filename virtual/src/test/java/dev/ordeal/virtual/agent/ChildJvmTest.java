@@ -34,6 +34,7 @@ final class ChildJvmTest {
 
     @Test
     void theOptionsOfTheCallerPrevail() {
+        SimulatingJvm.assumeInstalled();
         List<String> command =
                 ChildJvm.command(
                         List.of("-XX:TieredStopAtLevel=4", "-XX:+UseParallelGC"),
@@ -77,6 +78,7 @@ final class ChildJvmTest {
 
     @Test
     void anHourPassesInAMoment() throws Exception {
+        SimulatingJvm.assumeInstalled();
         List<String> command =
                 ChildJvm.command(
                         List.of("-Xshare:auto"), ChildJvm.classPath(), Sleeper.class.getName());

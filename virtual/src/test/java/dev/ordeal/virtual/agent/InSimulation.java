@@ -99,6 +99,7 @@ abstract class InSimulation {
     /// The output of a JVM that runs the programs of a class.
     static List<String> output(Class<? extends InSimulation> programs, long seed, String... options)
             throws IOException, InterruptedException {
+        SimulatingJvm.assumeInstalled();
         List<String> command =
                 new ArrayList<>(
                         ChildJvm.command(
