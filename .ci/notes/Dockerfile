@@ -1,0 +1,4 @@
+ARG BASE
+FROM $BASE
+COPY notes.pl /
+CMD ["perl", "/notes.pl"]
