@@ -4,8 +4,6 @@ import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
-import dev.ordeal.nemesis.system.Attached.Ability;
-import dev.ordeal.results.night.Night.State;
 import dev.ordeal.systems.fetch.Commands;
 import java.io.IOException;
 import java.net.ConnectException;
