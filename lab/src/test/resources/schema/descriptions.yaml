@@ -38,7 +38,7 @@ outside:
   pay.example.com: {charges: {http: POST /charges, status: 201}}
 checks:
   no orphans: {no_rows: select id from orphans}
-  stored: {each: order, http: "GET /orders/{value}"}
+  stored: {each: order, http: "GET /orders/{value}", after_step: 1}
   charged once: {unique: /id, in: charges}
   booked: {command: [python3, booked.py], wait: true}
   counted: {total: order, sql: select count(*) from orders}

@@ -1,5 +1,7 @@
 package dev.ordeal.checker.declared;
 
+import com.fasterxml.jackson.core.JsonPointer;
+import java.util.LinkedHashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.history.Operation;
@@ -32,6 +34,16 @@ final class Cells {
         if (operation.result() instanceof Result.Value(Map<?, ?> result)) {
             result.forEach((name, value) -> fields.put(String.valueOf(name), value));
         }
+        return withSent(fields, operation);
+    }
+
+    /// The key and the drawn values.
+    static Map<String, Object> sentBy(Operation operation) {
+        return withSent(new TreeMap<>(), operation);
+    }
+
+    private static Map<String, Object> withSent(
+            Map<String, @Nullable Object> fields, Operation operation) {
         if (operation.argument() instanceof Map<?, ?> drawn) {
             drawn.forEach((name, value) -> fields.put(String.valueOf(name), value));
         } else {
@@ -47,6 +59,43 @@ final class Cells {
         return present;
     }
 
+    /// The plain values and the empty lists and objects of a row, by their JSON pointers.
+    static Map<String, JsonNode> fields(JsonNode row) {
+        Map<String, JsonNode> fields = new LinkedHashMap<>();
+        addFields(JsonPointer.empty(), row, fields);
+        return fields;
+    }
+
+    private static void addFields(JsonPointer at, JsonNode node, Map<String, JsonNode> fields) {
+        if (node.isEmpty()) {
+            fields.put(at.toString(), node);
+        }
+        node.properties()
+                .forEach(field -> addFields(at.appendProperty(field.getKey()), field.getValue(), fields));
+        for (int i = 0; node.isArray() && i < node.size(); i++) {
+            addFields(at.appendIndex(i), node.get(i), fields);
+        }
+    }
+
+    /// For each field of a row that has one of these values, by its pointer, the `where` that asks for it.
+    static Map<String, String> conditionsFor(JsonNode row, Map<String, Object> values) {
+        Map<String, String> conditions = new LinkedHashMap<>();
+        fields(row).forEach((pointer, field) ->
+                values.forEach((name, value) -> {
+                    if (text(field).equals(text(value))) {
+                        conditions.putIfAbsent(
+                                pointer,
+                                "where: {%s: \"{%s}\"}".formatted(pointer.isEmpty() ? "/" : pointer, name));
+                    }
+                }));
+        return conditions;
+    }
+
+    /// The history has the price 12.50 as 12.5.
+    static String withoutTrailingZeros(String text) {
+        return text.matches("-?\\d+\\.\\d+") ? text.replaceFirst("\\.?0+$", "") : text;
+    }
+
     /// The elements of a list, no row for an absent value, and otherwise the answer as one row.
     static List<JsonNode> rows(Result answer) {
         if (!(answer instanceof Result.Value(Object value))) {
@@ -57,6 +106,10 @@ final class Cells {
         }
         JsonNode json = JSON.valueToTree(value);
         return json.isArray() ? json.valueStream().toList() : List.of(json);
+    }
+
+    static JsonNode json(Object value) {
+        return JSON.valueToTree(value);
     }
 
     static String text(@Nullable Object value) {

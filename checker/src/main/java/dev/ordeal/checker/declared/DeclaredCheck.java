@@ -1,5 +1,7 @@
 package dev.ordeal.checker.declared;
 
+import java.util.Set;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.api.Internal;
@@ -73,6 +75,16 @@ public record DeclaredCheck(
         return promise.reads(this, history).distinct().toList();
     }
 
+    /// What is read after [#reads], with one attempt each: values that nobody sent, and those of interrupted flows and second copies.
+    @Internal
+    public List<Read> optionalReads(History history) {
+        Set<Read> required = Set.copyOf(reads(history));
+        return promise.optionalReads(this, history)
+                .distinct()
+                .filter(read -> !required.contains(read))
+                .toList();
+    }
+
     /// Judges a history that has the reads, and [exact values][History#hasStrictTypes].
     ///
     /// @param patience how long after healing work may be late; zero: it may not
@@ -105,13 +117,27 @@ public record DeclaredCheck(
     /// The read for an operation, which has all values of the source.
     Read readFor(Operation operation, Map<String, Object> known) {
         Map<String, Object> values = new TreeMap<>(known);
-        values.keySet().retainAll(source.values);
+        values.keySet().removeIf(name -> !source.values.contains(name) && !name.equals(UnsentLookups.MARK));
         if (source.isPerClient) {
             values.put(FOR_PROCESS, operation.process());
         }
         return new Read(
                 READ_PREFIX + name,
-                source.isPerKey ? String.valueOf(operation.key()) : null,
+                source.isPerKey ? String.valueOf(known.get(Cells.KEY)) : null,
                 values);
+    }
+
+    /// The texts that `where` asks for, with the values of an operation.
+    List<String> wanted(Map<String, Object> values) {
+        return where.values().stream()
+                .map(template -> Cells.withoutTrailingZeros(Cells.fill(template, values)))
+                .toList();
+    }
+
+    /// The texts of a row that `where` compares.
+    List<String> compared(JsonNode row) {
+        return where.keySet().stream()
+                .map(pointer -> Cells.withoutTrailingZeros(Cells.text(row.at(pointer))))
+                .toList();
     }
 }

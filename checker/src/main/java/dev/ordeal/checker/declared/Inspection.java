@@ -1,5 +1,7 @@
 package dev.ordeal.checker.declared;
 
+import dev.ordeal.checker.history.Result;
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.history.History;
@@ -31,11 +33,15 @@ public final class Inspection {
     /// The last attempt of each read, which is the answered one if there is any.
     private final Map<List<?>, Operation> attempts = new HashMap<>();
 
+    /// By the index of their reads.
+    private final Map<Integer, Answer> answers = new HashMap<>();
+
     private final List<Inspection> earlierRounds;
     private final boolean hasPassedEarlierRun;
 
     final List<Evidence> wrong = new ArrayList<>();
     final List<Evidence> missing = new ArrayList<>();
+    final List<Evidence> unclear = new ArrayList<>();
     final List<String> doubts = new ArrayList<>();
 
     /// The doubts that come from reads without an answer.
@@ -48,7 +54,38 @@ public final class Inspection {
     String valid = "";
 
     /// The rows of an answered read or operation.
-    record Answer(Operation read, List<JsonNode> rows) {
+    static final class Answer {
+        private final Operation read;
+        private final List<JsonNode> rows;
+
+        /// By the texts that `where` compares; null until it is needed. Thousands of operations may look into one list.
+        private @Nullable Map<List<String>, List<JsonNode>> index;
+
+        Answer(Operation read, List<JsonNode> rows) {
+            this.read = read;
+            this.rows = rows;
+        }
+
+        Operation read() {
+            return read;
+        }
+
+        List<JsonNode> rows() {
+            return rows;
+        }
+
+        /// The rows that `where` selects, with the values of an operation.
+        List<JsonNode> matching(DeclaredCheck check, Map<String, Object> values) {
+            if (index == null) {
+                index = rows.stream().collect(Collectors.groupingBy(check::compared));
+            }
+            return index.getOrDefault(check.wanted(values), List.of());
+        }
+
+        boolean isList() {
+            return read.result() instanceof Result.Value(List<?> elements);
+        }
+
         String ofKey() {
             return read.key() == null ? "" : " for " + read.key();
         }
@@ -75,13 +112,19 @@ public final class Inspection {
         Inspection round = new Inspection(check, history, earlierRounds, earlierRuns.hasPassed());
         for (Operation read : reads) {
             round.attempts.put(
-                    Arrays.asList(
-                            read.key(), Objects.requireNonNullElse(read.argument(), Map.of())),
+                    identity(read.key(), read.argument() instanceof Map<?, ?> values ? values : Map.of()),
                     read);
             round.firstReadNanos = Math.min(round.firstReadNanos, read.invokedNanos());
         }
         round.valid = check.promise().inspect(round);
         return round;
+    }
+
+    /// A number has another type in an event than in an operation, so reads are compared by their texts.
+    private static List<?> identity(@Nullable Object key, Map<?, ?> values) {
+        Map<String, String> texts = new HashMap<>();
+        values.forEach((name, value) -> texts.put(String.valueOf(name), Cells.text(value)));
+        return Arrays.asList(key, texts);
     }
 
     static List<Operation> named(History history, String f) {
@@ -103,13 +146,26 @@ public final class Inspection {
     }
 
     private Optional<Operation> attempt(DeclaredCheck.Read read) {
-        return Optional.ofNullable(attempts.get(Arrays.asList(read.key(), read.values())));
+        return Optional.ofNullable(attempts.get(identity(read.key(), read.values())));
     }
 
     Optional<Answer> answerIfAny(DeclaredCheck.Read read) {
         return attempt(read)
                 .filter(attempt -> attempt.outcome() == Outcome.OK)
-                .map(attempt -> new Answer(attempt, Cells.rows(attempt.result())));
+                .map(attempt ->
+                        answers.computeIfAbsent(
+                                attempt.index(),
+                                first -> new Answer(attempt, Cells.rows(attempt.result()))));
+    }
+
+    /// As [#answer], for a read that older plans do not have.
+    Optional<Answer> answerIfSent(DeclaredCheck.Read read) {
+        return attempt(read).flatMap(sent -> answer(read));
+    }
+
+    /// None if the lookup got no answer.
+    List<JsonNode> rowsOf(Lookup lookup) {
+        return answerIfAny(lookup.read()).map(lookup::rowsIn).orElse(List.of());
     }
 
     /// The answers that the same read got in earlier rounds.
@@ -121,7 +177,7 @@ public final class Inspection {
     boolean hasPassedEarlier() {
         return hasPassedEarlierRun
                 || earlierRounds.stream()
-                        .anyMatch(round -> round.missing.isEmpty() && round.doubts.isEmpty());
+                        .anyMatch(round -> round.missing.isEmpty() && round.unclear.isEmpty() && round.doubts.isEmpty());
     }
 
     /// The answers to all reads, with the rows that `where` selects.
@@ -143,31 +199,7 @@ public final class Inspection {
                                 .formatted(pointer, Cells.shown(answer.rows.getFirst())));
             }
         }
-        List<String> wanted = wanted(Map.of());
-        return new Answer(
-                answer.read,
-                answer.rows.stream().filter(row -> compared(row).equals(wanted)).toList());
-    }
-
-    /// The texts that `where` asks for, with the values of an operation.
-    List<String> wanted(Map<String, Object> values) {
-        return check.where().values().stream()
-                .map(template -> Cells.fill(template, values))
-                .map(Inspection::withoutTrailingZeros)
-                .toList();
-    }
-
-    /// The texts of a row that `where` compares.
-    List<String> compared(JsonNode row) {
-        return check.where().keySet().stream()
-                .map(pointer -> Cells.text(row.at(pointer)))
-                .map(Inspection::withoutTrailingZeros)
-                .toList();
-    }
-
-    /// The history has the price 12.50 as 12.5.
-    private static String withoutTrailingZeros(String text) {
-        return text.matches("-?\\d+\\.\\d+") ? text.replaceFirst("\\.?0+$", "") : text;
+        return new Answer(answer.read, answer.matching(check, Map.of()));
     }
 
     /// Reports what no later work can excuse.
@@ -178,6 +210,11 @@ public final class Inspection {
     /// Reports work that was not done when the check read. Only the first few pieces of evidence are made.
     void missing(String kind, Supplier<String> sentence, Supplier<Stream<Operation>> operations) {
         report(missing, kind, sentence, operations);
+    }
+
+    /// Reports what may be missing, where the description does not say enough. Later work can settle it; otherwise the check is undecided.
+    void unclear(String sentence, Operation operation) {
+        report(unclear, "", () -> sentence, () -> Stream.of(operation));
     }
 
     private void report(

@@ -32,10 +32,8 @@ public record LateWork(History history, long readNanos, Duration patience) {
     /// The finding for some evidence, which is not empty.
     public Finding finding(
             String check, List<Evidence> evidence, Predicate<Evidence> isMissingWork) {
-        boolean isOverdue =
-                patience.isZero() || readNanos - quietSinceNanos() >= patience.toNanos();
         List<Evidence> proven =
-                isOverdue ? evidence : evidence.stream().filter(isMissingWork.negate()).toList();
+                isOverdue() ? evidence : evidence.stream().filter(isMissingWork.negate()).toList();
         if (proven.isEmpty()) {
             return pending(check, UndecidedReason.WORK_PENDING, evidence);
         }
@@ -49,6 +47,10 @@ public record LateWork(History history, long readNanos, Duration patience) {
                         .distinct()
                         .toList();
         return new Finding(check, new Verdict.Violated(sentence, proven), rules, Map.of());
+    }
+
+    boolean isOverdue() {
+        return patience.isZero() || readNanos - quietSinceNanos() >= patience.toNanos();
     }
 
     /// The finding that asks for a longer wait.

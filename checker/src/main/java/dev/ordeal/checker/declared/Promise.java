@@ -1,5 +1,6 @@
 package dev.ordeal.checker.declared;
 
+import dev.ordeal.checker.api.Internal;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.ordeal.checker.history.History;
@@ -20,6 +21,12 @@ public sealed interface Promise permits NoRows, Each, Unique, Total {
 
     default Stream<DeclaredCheck.Read> reads(DeclaredCheck check, History history) {
         return check.wholeReads(history);
+    }
+
+    /// See [DeclaredCheck#optionalReads].
+    @Internal
+    default Stream<DeclaredCheck.Read> optionalReads(DeclaredCheck check, History history) {
+        return Stream.empty();
     }
 
     /// Reports what is wrong or undecided, and returns the sentence for the case that nothing is.

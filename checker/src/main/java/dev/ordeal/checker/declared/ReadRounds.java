@@ -54,33 +54,46 @@ final class ReadRounds {
         List<Evidence> missing = missing();
         List<Evidence> evidence =
                 Stream.concat(firstOf(round -> round.wrong).stream(), missing.stream()).toList();
-        if (evidence.isEmpty()) {
-            return withoutEvidence();
-        }
-        return new LateWork(
+        LateWork late =
+                new LateWork(
                         history,
                         rounds.getLast().firstReadNanos,
-                        check.waits() ? patience : Duration.ZERO)
-                .finding(check.name(), evidence, missing::contains);
+                        check.waits() ? patience : Duration.ZERO);
+        if (!evidence.isEmpty()) {
+            return late.finding(check.name(), evidence, missing::contains);
+        }
+        List<Evidence> unclear = deciding().map(round -> round.unclear).orElse(List.of());
+        if (unclear.isEmpty() || !doubts().isEmpty()) {
+            return withoutEvidence();
+        }
+        return late.isOverdue()
+                ? new Finding(
+                        check.name(),
+                        new Verdict.Undecided(unclear.getFirst().sentence(), unclear),
+                        Map.of())
+                : LateWork.pending(check.name(), UndecidedReason.WORK_PENDING, unclear);
+    }
+
+    /// The round that decides what is missing; empty if a read of an earlier run did.
+    private Optional<Inspection> deciding() {
+        return check.waits()
+                ? Optional.of(rounds.getLast())
+                : Optional.of(rounds.getFirst()).filter(first -> !earlier.hasPassed());
     }
 
     private List<Evidence> missing() {
-        if (check.waits()) {
-            return rounds.getLast().missing;
-        }
-        if (check.promise() instanceof NoRows) {
+        if (!check.waits() && check.promise() instanceof NoRows) {
             return firstOf(round -> round.missing); // Its rows cannot come from expiry.
         }
-        return earlier.hasPassed() ? List.of() : rounds.getFirst().missing;
+        return deciding().map(round -> round.missing).orElse(List.of());
     }
 
+    /// The last round may have missed a duplicate, even if it decides nothing else.
     private List<String> doubts() {
-        if (check.waits()) {
-            return rounds.getLast().doubts;
-        }
-        return earlier.hasPassed() || rounds.getFirst().doubts.isEmpty()
-                ? firstOf(round -> round.unread)
-                : rounds.getFirst().doubts;
+        return deciding()
+                .map(round -> round.doubts)
+                .filter(doubts -> !doubts.isEmpty())
+                .orElse(rounds.getLast().unread);
     }
 
     private <T> List<T> firstOf(Function<Inspection, List<T>> found) {

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.outside;
 
+import dev.ordeal.checker.api.Internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -72,6 +73,12 @@ public final class OutsideServices {
                     return row;
                 })
                 .toList();
+    }
+
+    /// As [#effects], with only the fields of the requests.
+    @Internal
+    public synchronized List<JsonNode> requests(String route) {
+        return effectsOf(route).stream().<JsonNode>map(effect -> effect.fields.deepCopy()).toList();
     }
 
     private List<Effect> effectsOf(String route) {

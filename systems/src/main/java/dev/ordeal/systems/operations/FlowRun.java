@@ -28,7 +28,7 @@ final class FlowRun {
 
     boolean hasRepeated;
     int lastStatus;
-    private boolean hasChanged;
+    boolean hasChanged;
     private boolean hasLoggedInAgain;
 
     FlowRun(

@@ -82,7 +82,9 @@ final class SessionClient {
                         random(operation));
         Completion outcome = run.run();
         onStatus.accept(run.lastStatus);
-        if (run.hasRepeated || !(outcome instanceof Completion.Ok || run.kept.isEmpty())) {
+        boolean isInterrupted =
+                !(outcome instanceof Completion.Ok) && (run.hasChanged || !run.kept.isEmpty());
+        if (run.hasRepeated || isInterrupted) {
             report(operation, run);
         }
         // The runner repeats an operation of the start until it is done or refused.

@@ -36,16 +36,24 @@ public record Statuses(List<Rule> rules) {
         }
 
         boolean matches(HttpSession.Response response) {
-            return hasStatus(response.status())
-                    && (text.isEmpty()
-                            || compact(response.body()).contains(text)
-                            || redirectsToText(response));
+            if (!hasStatus(response.status())) {
+                return false;
+            }
+            // The body of a redirect often repeats its whole address.
+            return isOfRedirect() && response.headers().containsKey("Location")
+                    ? redirectsToText(response)
+                    : compact(response.body()).contains(text);
         }
 
         private boolean redirectsToText(HttpSession.Response response) {
-            return status.startsWith("3")
-                    && text.startsWith("/")
-                    && response.headers().getOrDefault("Location", "").contains(text);
+            String location = response.headers().getOrDefault("Location", "");
+            // The query of a log-in page often has the path to return to.
+            String compared = text.matches(".*[?#].*") ? location : location.split("[?#]", 2)[0];
+            return compared.contains(text);
+        }
+
+        private boolean isOfRedirect() {
+            return status.startsWith("3") && text.startsWith("/");
         }
 
         private int precedence() {

@@ -1,5 +1,7 @@
 package dev.ordeal.systems.yaml;
 
+import java.util.SortedMap;
+import dev.ordeal.systems.operations.Flow;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.Each;
 import dev.ordeal.checker.declared.NoRows;
@@ -26,6 +28,7 @@ final class CheckReader {
     private static final String EACH = "each";
     private static final String UNIQUE = "unique";
     private static final String TOTAL = "total";
+    private static final String AFTER_STEP = "after_step";
     private static final String KEY = "key";
     private static final String NUMBER = "-?\\d+(\\.\\d+)?";
 
@@ -72,15 +75,21 @@ final class CheckReader {
         Promise promise =
                 switch (kinds.getFirst()) {
                     case NO_ROWS -> new NoRows(check.text(NO_ROWS));
-                    case EACH -> new Each(operation(check, EACH, check.text(EACH)));
+                    case EACH -> each();
                     case UNIQUE -> unique();
                     default -> total();
                 };
         Set<String> values =
-                promise instanceof Each(String operation) ? valuesOf(operation) : Set.of();
+                promise instanceof Each each ? valuesOf(each.operation()) : Set.of();
         DeclaredCheck.Source source = source(values);
-        Map<String, String> where =
-                check.map("where", (map, pointer) -> condition(map, pointer, values));
+        SortedMap<String, String> where = new TreeMap<>();
+        check.map("where", (map, pointer) -> condition(map, pointer, values))
+                .forEach((pointer, text) -> where.put(pointer.equals("/") ? "" : pointer, text));
+        if (comparesWholeRequests() && where.keySet().stream().anyMatch(pointer -> pointer.startsWith("/answer/"))) {
+            check.problem(
+                    UNIQUE,
+                    "unique: / compares requests without the stub's answer, so \"where\" cannot use /answer: name the fields that must be unique");
+        }
         if (promise instanceof Each && placeholders().isEmpty()) {
             check.problem(
                     EACH,
@@ -95,13 +104,54 @@ final class CheckReader {
                         name,
                         promise,
                         source,
-                        new TreeMap<>(where),
+                        where,
                         waits.orElse(!findsDuplicates),
                         waits.isPresent()));
     }
 
     Optional<String> route() {
         return check.optionalText("in").filter(routes::contains);
+    }
+
+    /// The stub's answer may be another for each request, and would then hide every duplicate.
+    boolean comparesWholeRequests() {
+        return check.has(UNIQUE) && route().isPresent() && check.oneOrMore(UNIQUE).contains("/");
+    }
+
+    private Each each() {
+        String operation = operation(check, EACH, check.text(EACH));
+        List<Flow.Step> steps = Flow.of(operations.call(operation).orElse(null)).steps();
+        boolean readsOtherResource =
+                check.optionalText("http")
+                        .map(request -> request.replaceFirst("^\\s*\\S+\\s+", "").split("\\?", 2)[0])
+                        .filter(path -> steps.stream().noneMatch(step -> hasResource(step, path)))
+                        .isPresent();
+        return new Each(operation, afterStep(operation), readsOtherResource);
+    }
+
+    /// `/orders/{order}` is the resource of `POST /orders` and of `POST /orders/{order}/pay`, but not of `POST /carts`.
+    private static boolean hasResource(Flow.Step step, String path) {
+        String ofStep = step.call().path().split("\\?", 2)[0].replaceFirst("(/|\\.json)$", "");
+        String read = path.replaceFirst("(/|\\.json)$", "");
+        return (ofStep + "/").startsWith(read + "/")
+                || ofStep.equals(read.replaceFirst("/\\{\\w+}$", ""));
+    }
+
+    /// 0 if the description does not say.
+    private int afterStep(String operation) {
+        int steps = Flow.of(operations.call(operation).orElse(null)).steps().size();
+        String typed = check.optionalText(AFTER_STEP).orElse(null);
+        if (typed == null) {
+            return 0;
+        }
+        if (!typed.matches("[1-9]\\d{0,3}") || Integer.parseInt(typed) > steps) {
+            check.problem(
+                    AFTER_STEP,
+                    "after_step must be the number of one of the %s steps of the checked operation, not \"%s\""
+                            .formatted(steps, typed));
+            return 0;
+        }
+        return Integer.parseInt(typed);
     }
 
     /// Nobody knows which fields a client program answers.
@@ -141,7 +191,8 @@ final class CheckReader {
                 check.oneOrMore(UNIQUE).stream()
                         .map(typed -> pointer(check, UNIQUE, typed))
                         .toList();
-        return new Unique(pointers, route().isPresent() ? "" : check.optionalText("in").orElse(""));
+        String operation = route().isPresent() ? "" : check.optionalText("in").orElse("");
+        return new Unique(pointers, operation, operation.isEmpty() ? 0 : afterStep(operation));
     }
 
     private Total total() {

@@ -19,8 +19,11 @@ final class ChecksSection {
 
     final List<CheckProgram> programs = new ArrayList<>();
 
-    /// For the reads that ask the stub of an outside service, its route.
-    final Map<String, String> routesByRead = new HashMap<>();
+    /// A read that asks the stub of an outside service.
+    record StubRead(String route, boolean wantsAnswers) {}
+
+    /// By the names of the reads.
+    final Map<String, StubRead> stubReads = new HashMap<>();
 
     private final List<DeclaredCheck> declared = new ArrayList<>();
     private final Section file;
@@ -89,7 +92,7 @@ final class ChecksSection {
         CheckReader reader = new CheckReader(file, checks, name, load.operations, routes);
         reader.read().ifPresent(declared::add);
         reader.route()
-                .ifPresent(route -> routesByRead.put(DeclaredCheck.READ_PREFIX + name, route));
+                .ifPresent(route -> stubReads.put(DeclaredCheck.READ_PREFIX + name, new StubRead(route, !reader.comparesWholeRequests())));
     }
 
     /// Gives a workload its checks. Those about operations do not apply to `tests`.

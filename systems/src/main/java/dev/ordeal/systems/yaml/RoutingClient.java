@@ -1,5 +1,6 @@
 package dev.ordeal.systems.yaml;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
@@ -90,11 +91,13 @@ final class RoutingClient implements Client {
     }
 
     private Completion route(Operation operation, Duration timeout) throws Exception {
-        String route = description.checks.routesByRead.get(operation.f());
-        if (route != null) {
-            return Completion.saw(
-                    new ObjectMapper()
-                            .convertValue(description.outside.effects(route), List.class));
+        ChecksSection.StubRead read = description.checks.stubReads.get(operation.f());
+        if (read != null) {
+            List<JsonNode> rows =
+                    read.wantsAnswers()
+                            ? description.outside.effects(read.route())
+                            : description.outside.requests(read.route());
+            return Completion.saw(new ObjectMapper().convertValue(rows, List.class));
         }
         Tests tests = description.load.tests;
         if (tests != null && tests.isCommand(operation.f())) {

@@ -30,11 +30,19 @@ final class CheckReads {
     private int nextClient;
     private long lastAnswerNanos;
 
+    private boolean retries = true;
+
     /// @param limitNanos the round ends when nothing was answered for this long
     CheckReads(Clients clients, Scheduler scheduler, long limitNanos) {
         this.clients = clients;
         this.scheduler = scheduler;
         this.limitNanos = limitNanos;
+    }
+
+    /// As [#run], with one attempt for each read.
+    CompletableFuture<Void> runOnce(List<DeclaredCheck.Read> reads) {
+        retries = false;
+        return run(reads);
     }
 
     CompletableFuture<Void> run(List<DeclaredCheck.Read> reads) {
@@ -83,6 +91,8 @@ final class CheckReads {
         DeclaredCheck.Read read = queue.removeFirst();
         if (completion instanceof Completion.Ok) {
             lastAnswerNanos = scheduler.nanos();
+        }
+        if (completion instanceof Completion.Ok || !retries) {
             end(1);
             sendNext(queue);
         } else {

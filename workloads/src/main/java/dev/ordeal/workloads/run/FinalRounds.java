@@ -29,7 +29,7 @@ final class FinalRounds {
     private final List<String> ignored;
     private final Patience patience;
     private final Duration plannedWait;
-    private final boolean keepsEarlierReads;
+    private final boolean hasLegacyReads;
 
     /// Judges each round, which then includes the operations of the end; null: these run only once.
     private final @Nullable Function<DraftHistory, List<Finding>> programs;
@@ -49,7 +49,7 @@ final class FinalRounds {
         ignored = plan.rules().ignoredChecks();
         patience = Patience.of(plan);
         plannedWait = Patience.plannedWait(plan.spec(), plan.rules());
-        keepsEarlierReads = !plan.rules().hasLegacyReads();
+        hasLegacyReads = plan.rules().hasLegacyReads();
     }
 
     /// @param waited the pause since healing
@@ -66,15 +66,20 @@ final class FinalRounds {
             Duration waited, Supplier<CompletableFuture<Void>> repeated) {
         draft.hold();
         return repeated.get()
-                .thenCompose(done -> {
-                    History history = draft.history();
-                    return reads.get()
-                            .run(
-                                    declared.stream()
-                                            .flatMap(check -> check.reads(history).stream())
-                                            .toList());
-                })
+                .thenCompose(done -> read())
                 .thenCompose(done -> waitIfLate(waited, repeated));
+    }
+
+    private CompletableFuture<Void> read() {
+        History history = draft.history();
+        List<DeclaredCheck.Read> required =
+                declared.stream().flatMap(check -> check.reads(history).stream()).toList();
+        List<DeclaredCheck.Read> optional =
+                declared.stream()
+                        .filter(check -> !hasLegacyReads)
+                        .flatMap(check -> check.optionalReads(history).stream())
+                        .toList();
+        return reads.get().run(required).thenCompose(done -> reads.get().runOnce(optional));
     }
 
     private CompletableFuture<Void> waitIfLate(
@@ -98,7 +103,7 @@ final class FinalRounds {
             String note,
             Supplier<CompletableFuture<Void>> repeated) {
         draft.drop(
-                keepsEarlierReads
+                !hasLegacyReads
                         ? Set.of(DraftHistory.Part.WORKLOAD)
                         : Set.of(DraftHistory.Part.WORKLOAD, DraftHistory.Part.CHECK_READ));
         return sleep(cluster, next.minus(waited))

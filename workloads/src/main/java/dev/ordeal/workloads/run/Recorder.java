@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run;
 
+import dev.ordeal.checker.declared.FlowRequests;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -37,6 +38,7 @@ final class Recorder {
     private @Nullable ViolationWatch watch;
     private @Nullable DraftHistory draft;
     private boolean recordsOperations = true;
+    private boolean hasLegacyFlows;
     private long lastNanos = Long.MIN_VALUE;
 
     /// @param originNanos the scheduler's time at time 0 of the history
@@ -55,6 +57,11 @@ final class Recorder {
     DraftHistory beginDraft() {
         draft = new DraftHistory(history);
         return draft;
+    }
+
+    /// Writes only the `flow` events that runs of plans before version 7 have.
+    void useLegacyFlows() {
+        hasLegacyFlows = true;
     }
 
     /// Leaves all further operations out of the history. Call it while none is open.
@@ -130,7 +137,7 @@ final class Recorder {
 
     /// The requests of an open operation.
     void flow(Map<String, @Nullable Object> requests) {
-        if (recordsOperations) {
+        if (recordsOperations && !(hasLegacyFlows && FlowRequests.of(requests).isOnlyInterrupted())) {
             add(now -> new NemesisEvent.Foreign(now, ClientSessions.FLOW, requests));
         }
     }

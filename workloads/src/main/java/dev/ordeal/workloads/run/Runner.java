@@ -184,6 +184,9 @@ public final class Runner {
     public void readForChecksOf(
             Scenario scenario, @Nullable Function<DraftHistory, List<Finding>> programs) {
         settle = Patience.settle(spec, scenario.rules());
+        if (scenario.rules().hasLegacyReads()) {
+            recorder.useLegacyFlows();
+        }
         recoveryTime = Patience.of(scenario).ofProgress();
         checksProgress = scenario.checks().contains(DescribedWorkload.PROGRESS_CHECK);
         if (programs != null || !spec.finalChecks().declared().isEmpty()) {
