@@ -14,6 +14,9 @@ public enum UndecidedReason {
     /// The same for a violation that does not look like missing work, of a check program without `wait`.
     UNCLEAR_IF_LATE,
 
+    /// A check program crashed, took too long, or could not be started.
+    PROGRAM_FAILED,
+
     /// Any other reason, such as a read without an answer, a time limit, or a check that is described wrongly.
     OTHER;
 

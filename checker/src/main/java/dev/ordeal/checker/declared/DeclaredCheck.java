@@ -1,5 +1,6 @@
 package dev.ordeal.checker.declared;
 
+import java.util.stream.Collectors;
 import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Finding;
@@ -95,6 +96,23 @@ public record DeclaredCheck(
     @Internal
     public Finding judge(History history, Duration patience, EarlierResult earlier) {
         return new ReadRounds(this, history, earlier).finding(patience);
+    }
+
+    /// What the check expected of its last reads, and what it got, in a few sentences.
+    @Internal
+    public List<String> comparisons(History history) {
+        return new ReadRounds(this, history, EarlierResult.NONE).comparisons();
+    }
+
+    /// `with /state = "paid"`, after a space; empty without `where`.
+    String conditionText(Map<String, Object> values) {
+        return where.entrySet().stream()
+                .map(condition ->
+                        "%s = %s"
+                                .formatted(
+                                        condition.getKey().isEmpty() ? "/" : condition.getKey(),
+                                        Cells.shown(Cells.fill(condition.getValue(), values))))
+                .collect(Collectors.joining(" and ", where.isEmpty() ? "" : " with ", ""));
     }
 
     /// Whether a check has read all it needs, and is undecided only because the load did too little. That hides no violation.

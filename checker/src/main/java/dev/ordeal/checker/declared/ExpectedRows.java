@@ -157,7 +157,13 @@ final class ExpectedRows {
 
     private void expectRow(Lookup lookup, Optional<String> mistyped, Inspection inspection) {
         Inspection.Answer answer = inspection.answer(lookup.read()).orElse(null);
-        if (answer == null || !lookup.rowsIn(answer).isEmpty()) {
+        if (answer == null) {
+            return;
+        }
+        inspection.compared(() ->
+                "expected a row%s for %s, and got %s"
+                        .formatted(check.conditionText(lookup.identity()), lookup.text(), Cells.shown(answer.rows())));
+        if (!lookup.rowsIn(answer).isEmpty()) {
             return;
         }
         if (mistyped.isPresent() && !answer.rows().isEmpty()) {

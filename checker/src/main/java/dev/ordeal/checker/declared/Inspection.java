@@ -43,6 +43,7 @@ public final class Inspection {
     final List<Evidence> missing = new ArrayList<>();
     final List<Evidence> unclear = new ArrayList<>();
     final List<String> doubts = new ArrayList<>();
+    final List<Supplier<String>> comparisons = new ArrayList<>();
 
     /// The doubts that come from reads without an answer.
     final List<String> unread = new ArrayList<>();
@@ -228,6 +229,13 @@ public final class Inspection {
                             kind,
                             check.name() + ": " + sentence.get(),
                             operations.get().map(Operation::index).distinct().toList()));
+        }
+    }
+
+    /// Tells somebody who debugs a description what the check expected, and what it got.
+    void compared(Supplier<String> sentence) {
+        if (comparisons.size() < MAX_SHOWN) {
+            comparisons.add(sentence);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.declared;
 
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,9 @@ public record NoRows(String query) implements Promise {
     public String inspect(Inspection inspection) {
         for (Inspection.Answer answer : inspection.answers()) {
             List<JsonNode> rows = answer.rows();
+            inspection.compared(() ->
+                    "expected no rows%s%s, and got %s"
+                            .formatted(inspection.check.conditionText(Map.of()), answer.ofKey(), Cells.shown(rows)));
             if (!rows.isEmpty()) {
                 inspection.missing(
                         inspection.check.name(),

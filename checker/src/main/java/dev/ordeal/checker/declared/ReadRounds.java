@@ -1,5 +1,6 @@
 package dev.ordeal.checker.declared;
 
+import java.util.function.Supplier;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.UndecidedReason;
@@ -72,6 +73,10 @@ final class ReadRounds {
                         new Verdict.Undecided(unclear.getFirst().sentence(), unclear),
                         Map.of())
                 : LateWork.pending(check.name(), UndecidedReason.WORK_PENDING, unclear);
+    }
+
+    List<String> comparisons() {
+        return rounds.getLast().comparisons.stream().map(Supplier::get).toList();
     }
 
     /// The round that decides what is missing; empty if a read of an earlier run did.

@@ -116,6 +116,10 @@ public record Total(
                 unknown++;
             }
         }
+        String expected = allowed.text();
+        inspection.compared(() ->
+                "expected a total of %s%s, and got %s"
+                        .formatted(expected, answer.ofKey(), total.toPlainString()));
         if (allowed.contains(total)) {
             return;
         }

@@ -133,6 +133,14 @@ public record Unique(List<String> pointers, String resultsOf, int afterStep) imp
                         .add(seen);
             }
         }
+        inspection.compared(() ->
+                "expected different values at %s, and got %s"
+                        .formatted(
+                                String.join(" and ", pointers.stream().map(pointer -> pointer.isEmpty() ? "/" : pointer).toList()),
+                                Cells.shown(
+                                        byValues.keySet().stream()
+                                                .map(values -> String.join(", ", values))
+                                                .toList())));
         byValues.forEach((values, equal) -> {
             List<Seen> certain = equal.stream().filter(Seen::isCertain).toList();
             if (certain.size() > 1) {

@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.client;
 
+import dev.ordeal.checker.api.Internal;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.Result;
@@ -100,6 +102,28 @@ public final class Transcript {
                                 || (completion instanceof Completion.Unknown(String why)
                                         && FlowErrors.isRefusal(why))));
         lines.clear();
+    }
+
+    /// Adds lines to the last entry.
+    ///
+    /// @param isOptional whether it counts as answered whatever its outcome
+    @Internal
+    public synchronized void amendLast(List<String> more, boolean isOptional) {
+        if (!entries.isEmpty()) {
+            Entry last = entries.removeLast();
+            entries.add(
+                    new Entry(
+                            last.name,
+                            last.heading,
+                            Stream.concat(last.lines.stream(), more.stream()).toList(),
+                            last.isAnswered || isOptional));
+        }
+    }
+
+    /// Removes all later entries.
+    @Internal
+    public synchronized void keepFirst(int count) {
+        entries.subList(count, entries.size()).clear();
     }
 
     public synchronized List<Entry> entries() {

@@ -1,5 +1,8 @@
 package dev.ordeal.workloads.execute;
 
+import java.nio.file.StandardCopyOption;
+import dev.ordeal.workloads.run.TriedCheck;
+import dev.ordeal.workloads.session.UserChecks;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
@@ -26,20 +29,34 @@ public final class TrialRun {
     private static final String PROPERTY = "ordeal.trial";
 
     private static final String REPORT = "trial.json";
+    private static final String HISTORY = "trial.jsonl";
 
     private TrialRun() {}
 
-    /// Runs the trial of a plan's workload.
+    /// Runs the trial of a plan's workload, and then its check programs.
     ///
     /// @param nodes the directory for the nodes, which is emptied first
     public static Trial.Report run(
             Scenario plan, Path nodes, Consumer<String> notes, Cancellation cancellation)
             throws IOException {
+        Path history = nodes.resolveSibling(HISTORY);
+        Trial.Report report = trial(plan, nodes, history, notes, cancellation);
+        if (!report.failure().isEmpty() || plan.spec().checkPrograms().isEmpty()) {
+            return report;
+        }
+        List<TriedCheck> checks = new ArrayList<>(report.checks());
+        UserChecks.runPrograms(plan, history).forEach(finding -> checks.add(TriedCheck.ofProgram(finding)));
+        return new Trial.Report(report.entries(), checks, report.secrets(), report.failure());
+    }
+
+    private static Trial.Report trial(
+            Scenario plan, Path nodes, Path history, Consumer<String> notes, Cancellation cancellation)
+            throws IOException {
         Folders.delete(nodes);
         Files.createDirectories(Objects.requireNonNull(nodes.toAbsolutePath().getParent()));
         ClusterSpec spec = LiveClusters.spec(plan, nodes.toAbsolutePath()).withNotes(notes);
         if (plan.spec().cluster().isVirtual()) {
-            return inVirtualTime(plan, spec, nodes, cancellation);
+            return inVirtualTime(plan, spec, nodes, history, cancellation);
         }
         UserCache.markInUse();
         EventLoop loop = new EventLoop();
@@ -50,12 +67,12 @@ public final class TrialRun {
         Cancellation.Registration stop = cancellation.onCancel(() -> loop.after(0, interrupt));
         try (stop;
                 Cluster cluster = LiveClusters.create(plan.spec().cluster(), spec, loop)) {
-            return new Trial(plan, cluster, loop).run();
+            return new Trial(plan, cluster, loop).run(history);
         }
     }
 
     private static Trial.Report inVirtualTime(
-            Scenario plan, ClusterSpec spec, Path nodes, Cancellation cancellation)
+            Scenario plan, ClusterSpec spec, Path nodes, Path history, Cancellation cancellation)
             throws IOException {
         if (plan.spec().cluster() != ClusterKind.JVM) {
             LinuxCluster.requireMachine();
@@ -69,6 +86,7 @@ public final class TrialRun {
                 stop) {
             var unused = jvm.attempt(plan);
             Folders.move(jvm.lastTry().nodes(), nodes);
+            Files.copy(jvm.lastTry().path().resolve(HISTORY), history, StandardCopyOption.REPLACE_EXISTING);
             Trial.Report report =
                     new ObjectMapper()
                             .readValue(
@@ -76,6 +94,7 @@ public final class TrialRun {
                                     Trial.Report.class);
             return new Trial.Report(
                     report.entries(),
+                    report.checks(),
                     report.secrets(),
                     report.failure().replace(jvm.lastTry().nodes().toString(), nodes.toString()));
         }
@@ -89,6 +108,6 @@ public final class TrialRun {
     static void runInside(Scenario plan, Cluster cluster, EventLoop loop) throws IOException {
         Files.write(
                 InsideRun.FOLDER.resolve(REPORT),
-                new ObjectMapper().writeValueAsBytes(new Trial(plan, cluster, loop).run()));
+                new ObjectMapper().writeValueAsBytes(new Trial(plan, cluster, loop).run(InsideRun.FOLDER.resolve(HISTORY))));
     }
 }

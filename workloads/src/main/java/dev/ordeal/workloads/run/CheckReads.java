@@ -61,6 +61,10 @@ final class CheckReads {
         return over;
     }
 
+    static Operation operation(DeclaredCheck.Read read) {
+        return new Operation(read.f(), read.key(), read.values().isEmpty() ? null : read.values());
+    }
+
     private Optional<ClientSlot> owner(DeclaredCheck.Read read) {
         return read.process().isPresent()
                 ? clients.ofProcess(read.process().getAsLong(), read.f())
@@ -76,8 +80,7 @@ final class CheckReads {
             return;
         }
         DeclaredCheck.Read read = queue.getFirst();
-        Operation operation =
-                new Operation(read.f(), read.key(), read.values().isEmpty() ? null : read.values());
+        Operation operation = operation(read);
         Optional<ClientSlot> client =
                 owner(read).or(() -> clients.free(nextClient, operation)).filter(ClientSlot::free);
         if (client.isPresent()) {

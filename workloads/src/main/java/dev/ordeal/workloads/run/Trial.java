@@ -1,5 +1,18 @@
 package dev.ordeal.workloads.run;
 
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.Optional;
+import dev.ordeal.checker.ErrorKind;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.declared.NoRows;
+import dev.ordeal.checker.declared.LateWork;
+import dev.ordeal.checker.history.HistoryWriter;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
@@ -20,15 +33,23 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/// Starts a cluster and sends each kind of operation once, without faults, and then the reads of the checks. It judges nothing.
+/// Starts a cluster and sends each kind of operation once, without faults, and then evaluates the declared checks.
 public final class Trial {
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration START_RETRY = Duration.ofSeconds(1);
 
+    /// Somebody is watching, so a trial waits less for late work than a run.
+    private static final Duration WAIT_IN_REAL_TIME = Duration.ofSeconds(15);
+
+    private static final Duration WAIT_IN_VIRTUAL_TIME = Duration.ofMinutes(2);
+
+    /// A server may log an error after it has sent the response.
+    private static final Duration LOGGING = Duration.ofMillis(200);
+
     /// What a trial has shown.
     ///
     /// @param failure why it ended early; empty if it did not
-    public record Report(List<Transcript.Entry> entries, List<String> secrets, String failure) {}
+    public record Report(List<Transcript.Entry> entries, List<TriedCheck> checks, List<String> secrets, String failure) {}
 
     private final Scenario plan;
     private final Workload workload;
@@ -36,19 +57,22 @@ public final class Trial {
     private final EventLoop loop;
     private final DraftHistory draft;
     private final Clients clients;
+    private final Recorder recorder;
+    private final Transcript transcript = new Transcript();
+    private final List<TriedCheck> checks = new ArrayList<>();
 
     public Trial(Scenario plan, Cluster cluster, EventLoop loop) {
         this.plan = plan;
         this.workload = plan.spec().workload();
         this.cluster = cluster;
         this.loop = loop;
-        Recorder recorder = new Recorder(new HistoryInMemory(), loop, loop.nanos());
+        this.recorder = new Recorder(new HistoryInMemory(), loop, loop.nanos());
         this.draft = recorder.beginDraft();
         this.clients = new Clients(plan.spec(), cluster, recorder);
     }
 
-    public Report run() {
-        Transcript transcript = new Transcript();
+    /// Runs the trial, and writes its history for the check programs.
+    public Report run(Path history) {
         String failure = "";
         try (clients) {
             cluster.sessions().orElseThrow().transcribeTo(transcript);
@@ -58,7 +82,10 @@ public final class Trial {
         } catch (ClusterException e) {
             failure = String.valueOf(e.getMessage());
         }
-        return new Report(transcript.entries(), transcript.secrets(), failure);
+        try (HistoryWriter writer = new HistoryWriter(history)) {
+            draft.writeTo(writer);
+        }
+        return new Report(transcript.entries(), List.copyOf(checks), transcript.secrets(), failure);
     }
 
     private void sendAll() {
@@ -69,18 +96,69 @@ public final class Trial {
         operations.addAll(oneOfEachKind());
         sendWhenStarted(operations.removeFirst());
         operations.forEach(this::send);
-        workload.own().ifPresent(own -> sleep(own.settle()));
+        List<DeclaredCheck> declared = plan.spec().finalChecks().declared();
+        List<DeclaredCheck> neverSawWork = declared.stream().filter(this::seesNoWorkNow).toList();
+        recorder.add(now -> new NemesisEvent.PhaseEntered(now, RunPhase.HEAL));
+        Duration settle = workload.own().map(OwnLoad::settle).orElse(Duration.ZERO);
+        sleep(settle);
+        recorder.add(now -> new NemesisEvent.PhaseEntered(now, RunPhase.FINAL));
         workload.finalReads(workload.key(1)).forEach(this::send);
-        History sent = draft.history();
-        for (DeclaredCheck check : plan.spec().finalChecks().declared()) {
-            check.reads(sent)
-                    .forEach(read ->
-                            send(
-                                    new Operation(
-                                            read.f(),
-                                            read.key(),
-                                            read.values().isEmpty() ? null : read.values())));
+        List<Finding> findings = judge(declared, settle);
+        for (int i = 0; i < declared.size(); i++) {
+            Finding finding = findings.get(i);
+            List<String> details = new ArrayList<>(declared.get(i).comparisons(draft.history()));
+            details.addAll(finding.details().warnings());
+            if (neverSawWork.contains(declared.get(i)) && finding.verdict() instanceof Verdict.Valid) {
+                details.add(
+                        "note: the query had no row right after the operations either, so make sure that it can find unfinished work");
+            }
+            checks.add(TriedCheck.ofDeclared(finding, details));
         }
+    }
+
+    /// Whether a `no_rows` check that waits for work finds none while it is most likely under way. The read leaves no trace.
+    private boolean seesNoWorkNow(DeclaredCheck check) {
+        if (!(check.promise() instanceof NoRows) || !check.waits()) {
+            return false;
+        }
+        int entries = transcript.entries().size();
+        draft.hold();
+        check.reads(draft.history()).forEach(this::send);
+        Verdict verdict = check.judge(draft.history(), Duration.ZERO).verdict();
+        draft.drop(Set.of(DraftHistory.Part.CHECK_READ));
+        transcript.keepFirst(entries);
+        return verdict instanceof Verdict.Valid;
+    }
+
+    /// Reads until no work is missing, or the time is over. The transcript keeps the last round.
+    private List<Finding> judge(List<DeclaredCheck> declared, Duration waited) {
+        int entries = transcript.entries().size();
+        History sent = draft.history();
+        for (DeclaredCheck check : declared) {
+            check.reads(sent).forEach(this::send);
+            for (DeclaredCheck.Read read : check.optionalReads(sent)) {
+                send(read);
+                transcript.amendLast(List.of(), /* isOptional= */ true);
+            }
+        }
+        Patience patience = Patience.of(plan);
+        History history = draft.history();
+        List<Finding> findings =
+                declared.stream().map(check -> check.judge(history, patience.ofDeclared())).toList();
+        Duration longest = plan.spec().cluster().isVirtual() ? WAIT_IN_VIRTUAL_TIME : WAIT_IN_REAL_TIME;
+        Duration next = patience.readAfter(waited).filter(time -> time.compareTo(longest) <= 0).orElse(null);
+        Optional<String> missing = LateWork.pending(findings);
+        if (next == null || missing.isEmpty()) {
+            return findings;
+        }
+        transcript.keepFirst(entries);
+        sleep(next.minus(waited));
+        recorder.add(now -> LateWork.event(now, LateWork.note(next, waited, missing.get())));
+        return judge(declared, next);
+    }
+
+    private void send(DeclaredCheck.Read read) {
+        send(CheckReads.operation(read));
     }
 
     /// A built-in workload first reads a key that is absent, and compares only after it has written.
@@ -107,6 +185,7 @@ public final class Trial {
     }
 
     private Completion send(Operation operation) {
+        NewLogLines log = new NewLogLines(cluster);
         CompletableFuture<Completion> outcome = new CompletableFuture<>();
         ClientSlot client =
                 clients.free(0, operation)
@@ -116,6 +195,11 @@ public final class Trial {
         // A client pauses after a failure, and releases a lock that it got.
         while (!client.free()) {
             sleep(POLL);
+        }
+        if (ErrorKind.of(AnswerLog.error(outcome.join())) == ErrorKind.NOT_SERVED) {
+            sleep(LOGGING);
+            loop.runUntil(cluster.lookAtNodes());
+            transcript.amendLast(log.lines(), /* isOptional= */ false);
         }
         return outcome.join();
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.session;
 
+import dev.ordeal.checker.UndecidedReason;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.ordeal.checker.Check;
@@ -186,7 +187,9 @@ record ProgramCheck(CheckProgram program, Path history, ProgramWait time) implem
     }
 
     private Finding undecided(String what) {
-        return finding(
+        return Finding.undecided(
+                name(),
+                UndecidedReason.PROGRAM_FAILED,
                 new Verdict.Undecided(
                         "the check %s (%s) %s"
                                 .formatted(name(), String.join(" ", program.command()), what)));

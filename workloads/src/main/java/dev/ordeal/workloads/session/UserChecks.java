@@ -101,16 +101,19 @@ public record UserChecks(
     /// @param earlier what the checks made of earlier runs of the plan
     public static void write(
             RunDirectory directory, Scenario plan, Map<String, EarlierResult> earlier) {
+        of(plan, earlier).writeTo(directory);
+    }
+
+    private static UserChecks of(Scenario plan, Map<String, EarlierResult> earlier) {
         RunSpec spec = plan.spec();
         Patience patience = Patience.of(plan);
-        new UserChecks(
+        return new UserChecks(
                         spec.checkPrograms().stream().map(Stored::of).toList(),
                         spec.finalChecks().declared(),
                         patience.ofPrograms().toSeconds(),
                         patience.ofDeclared().toSeconds(),
                         !plan.rules().hasLegacyReads(),
-                        earlier)
-                .writeTo(directory);
+                        earlier);
     }
 
     void writeTo(RunDirectory directory) {
@@ -172,6 +175,17 @@ public record UserChecks(
                                                 earlierOf(check.name()))));
     }
 
+    /// Runs the programs of a plan on a history that belongs to no record.
+    public static List<Finding> runPrograms(Scenario plan, Path history) {
+        return of(plan, Map.of()).runPrograms(history);
+    }
+
+    private List<Finding> runPrograms(Path history) {
+        RunRecord record =
+                new RunRecord(Histories.readWritten(history), List.of(), List.of(), Expectations.none());
+        return programChecks(history).map(check -> check.check(record, Bounds.defaults())).toList();
+    }
+
     /// Runs the programs of a run that has not ended yet, and stores their results for when they run again.
     ///
     /// @param draft writes the history so far
@@ -179,14 +193,8 @@ public record UserChecks(
         Path file = directory.path().resolve("history-draft.jsonl");
         try (HistoryWriter writer = new HistoryWriter(file)) {
             draft.accept(writer);
-            RunRecord record =
-                    new RunRecord(
-                            Histories.readWritten(file), List.of(), List.of(), Expectations.none());
             UserChecks checks = read(directory).findFirst().orElseThrow();
-            List<Finding> findings =
-                    checks.programChecks(file)
-                            .map(check -> check.check(record, Bounds.defaults()))
-                            .toList();
+            List<Finding> findings = checks.runPrograms(file);
             checks.after(findings).writeTo(directory);
             return findings;
         } finally {

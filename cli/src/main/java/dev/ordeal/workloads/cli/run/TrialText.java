@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.run;
 
+import dev.ordeal.workloads.run.TriedCheck;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.client.Transcript;
 import dev.ordeal.results.record.Secrets;
@@ -31,6 +32,28 @@ final class TrialText {
             out.println(shown(entry.heading()));
             entry.lines().forEach(line -> out.println("  " + shown(line)));
         }
+        for (TriedCheck check : report.checks()) {
+            out.println();
+            out.println(shown("check " + check.name()));
+            check.details().forEach(line -> out.println("  " + whole(line)));
+            out.println("  " + word(check.result()) + ": " + whole(check.sentence()));
+        }
+    }
+
+    private static String word(TriedCheck.Result result) {
+        return switch (result) {
+            case HOLDS -> "holds";
+            case UNTESTED -> "not tested";
+            case UNDECIDED -> "UNDECIDED";
+            case VIOLATED -> "VIOLATED";
+        };
+    }
+
+    private List<String> checksWith(TriedCheck.Result result) {
+        return report.checks().stream()
+                .filter(check -> check.result() == result)
+                .map(TriedCheck::name)
+                .toList();
     }
 
     ExitCode printSummary(PrintWriter out) {
@@ -50,9 +73,27 @@ final class TrialText {
         if (!report.failure().isEmpty()) {
             return ExitCode.FAILED;
         }
+        List<String> violated = checksWith(TriedCheck.Result.VIOLATED);
+        if (!violated.isEmpty()) {
+            out.println(
+                    "violated without any fault, which is often a mistake in the description: "
+                            + String.join(", ", violated));
+            return ExitCode.VIOLATED;
+        }
+        List<String> undecided = checksWith(TriedCheck.Result.UNDECIDED);
+        if (!undecided.isEmpty()) {
+            out.println("undecided: " + String.join(", ", undecided));
+            return ExitCode.UNDECIDED;
+        }
         out.println(
-                "every operation succeeded or was refused; ordeal try does not evaluate checks");
+                "every operation succeeded or was refused"
+                        + (report.checks().isEmpty() ? "" : ", and no check failed"));
         return ExitCode.VALID;
+    }
+
+    /// The sentences of checks are short enough, and end with what to do.
+    private String whole(String text) {
+        return Printable.line(masked(text));
     }
 
     private String shown(String text) {

@@ -37,12 +37,13 @@ import picocli.CommandLine.Parameters;
         name = "try",
         description = {
             "Sends each operation of an ordeal.yaml once, to help you debug the file.",
-            "It starts the system, injects no faults, and shows the requests, responses and kept values."
+            "It starts the system, injects no faults, shows the requests and responses, and evaluates your checks."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:every operation succeeded or was refused",
-            "2:one failed, or has an unknown outcome",
+            "0:every operation succeeded or was refused, and no check failed",
+            "1:a check is violated",
+            "2:an operation failed or has an unknown outcome, or a check is undecided",
             "254:bad arguments",
             "255:the system did not start, or the tool itself failed"
         },
