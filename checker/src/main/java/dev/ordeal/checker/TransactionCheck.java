@@ -64,7 +64,11 @@ record TransactionCheck(String name, ConsistencyModel model, boolean lists, Keys
         Set<Anomaly.Kind> seen = report.counts().keySet();
         List<String> kinds = seen.stream().filter(model::forbids).map(Anomaly.Kind::title).toList();
         Details details = Details.of(null, "cycles", time, figures);
-        return new Finding(name, verdict(report), Rule.of(Rule.Kind.ANOMALY, kinds), details);
+        Verdict verdict = verdict(report);
+        if (verdict instanceof Verdict.Valid && transactions.changedSteps().isPresent()) {
+            verdict = new Verdict.Undecided(transactions.changedSteps().get());
+        }
+        return new Finding(name, verdict, Rule.of(Rule.Kind.ANOMALY, kinds), details);
     }
 
     /// Judges registers by the requested order of each key's versions first. If that shows no forbidden anomaly, it uses the order

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks transactions from the lines of a file to the verdict.
 final class TransactionCheckTest {
@@ -39,6 +41,27 @@ final class TransactionCheckTest {
                         bounds)
                 .findings()
                 .getLast();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    [["append","x",1],["read","y",[]]]  | valid
+                    [["append","x",1]]                  | undecided
+                    [["append","x",2],["r","y",[]]]     | undecided
+                    [["append","x",1],["r","z",[]]]     | undecided
+                    [["append","x",1],["append","y",3]] | undecided
+                    """)
+    void aCompletionHasTheStepsOfItsInvocation(String completed, String label) throws Exception {
+        String lines =
+                """
+                {"index":0,"time":0,"process":1,"type":"invoke","f":"txn","value":[["append","x",1],["r","y",null]]}
+                {"index":1,"time":1,"process":1,"type":"ok","f":"txn","value":%s}
+                """
+                        .formatted(completed);
+        assertThat(judge("serializable list-append", lines).verdict().label()).isEqualTo(label);
     }
 
     @Test

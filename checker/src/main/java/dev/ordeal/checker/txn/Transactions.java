@@ -1,5 +1,6 @@
 package dev.ordeal.checker.txn;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.history.History;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,8 @@ public final class Transactions {
     /// Why this history cannot be judged: two transactions wrote the same value to a key.
     @Nullable String ambiguity;
 
+    private @Nullable String changedSteps;
+
     private Transactions(History history) {
         this.history = history;
         this.values = history.values();
@@ -88,6 +92,11 @@ public final class Transactions {
             throw new IllegalArgumentException(
                     "operation %s is no transaction: its value is %s, not a list of micro-operations"
                             .formatted(t, forms == Values.NONE ? null : values.get(forms)));
+        }
+        if (seen && changedSteps == null && !hasStepsOf(history.argumentId(t), forms)) {
+            changedSteps =
+                    "operation %s was invoked as %s, but completed with other steps: %s"
+                            .formatted(t, values.get(history.argumentId(t)), values.get(forms));
         }
         firstStep.add(kind.size());
         for (int place = 0; place < values.listSize(forms); place++) {
@@ -118,6 +127,57 @@ public final class Transactions {
                 default -> throw wrong(form);
             }
         }
+    }
+
+    /// Describes the first transaction whose completion is not that of its invocation. Only completions are judged, so such a history
+    /// cannot be valid.
+    @Internal
+    public Optional<String> changedSteps() {
+        return Optional.ofNullable(changedSteps);
+    }
+
+    /// An invocation may leave out its steps, or a value that the server chooses.
+    private boolean hasStepsOf(int invoked, int completed) {
+        if (!values.isList(invoked) || values.listSize(invoked) == 0) {
+            return true;
+        }
+        int size = values.listSize(invoked);
+        return size == values.listSize(completed)
+                && IntStream.range(0, size)
+                        .allMatch(place ->
+                                isSameStep(
+                                        values.element(invoked, place),
+                                        values.element(completed, place)));
+    }
+
+    private boolean isSameStep(int invoked, int completed) {
+        if (invoked == completed
+                || !values.isList(invoked)
+                || !values.isList(completed)
+                || Math.min(values.listSize(invoked), values.listSize(completed)) < 2) {
+            return true; // A malformed completion gets its own message.
+        }
+        // "r" and "read", or "w" and "write".
+        String function = text(values.element(invoked, 0));
+        if (!function.regionMatches(0, text(values.element(completed, 0)), 0, 1)
+                || !isSameValue(values.element(invoked, 1), values.element(completed, 1))) {
+            return false;
+        }
+        boolean hasWrittenValue =
+                !function.startsWith("r")
+                        && values.listSize(invoked) > 2
+                        && values.element(invoked, 2) != Values.ABSENT;
+        return !hasWrittenValue
+                || (values.listSize(completed) > 2
+                        && isSameValue(values.element(invoked, 2), values.element(completed, 2)));
+    }
+
+    private boolean isSameValue(int one, int other) {
+        return one == other || text(one).equals(text(other));
+    }
+
+    private String text(int value) {
+        return String.valueOf(values.get(value));
     }
 
     private IllegalArgumentException wrong(int form) {
