@@ -63,9 +63,21 @@ final class ComposeDraft {
         return template.formatted(
                 yaml(name.isEmpty() ? "application" : name),
                 yaml(relative),
-                String.join(", ", called.stream().map(ComposeDraft::yaml).toList()),
-                port.orElse(USUAL_PORT),
+                target(),
                 candidates.getLast().service().name);
+    }
+
+    /// The last lines of `compose`, and the key after it. `to` can name only one service.
+    private String target() {
+        int number = port.orElse(USUAL_PORT);
+        if (called.size() == 1) {
+            return "http: {to: \"%s:%s\"}    # the service that clients call, and its port in the container"
+                    .formatted(called.getFirst(), number);
+        }
+        return "  nodes: [%s]    # the services that clients call; all others run, too\nports: {client: %s}    # in their containers"
+                .formatted(
+                        String.join(", ", called.stream().map(ComposeDraft::yaml).toList()),
+                        number);
     }
 
     private static String yaml(String text) {
@@ -75,11 +87,12 @@ final class ComposeDraft {
     /// What it has guessed, and what will be otherwise than with Docker.
     List<String> notes() {
         String guess =
-                "clients will call %s at port %s%s: if that is wrong, change nodes and ports"
+                "clients will call %s at port %s%s: if that is wrong, change %s"
                         .formatted(
                                 String.join(" and ", called),
                                 port.orElse(USUAL_PORT),
-                                port.isEmpty() ? ", which the file does not name" : "");
+                                port.isEmpty() ? ", which the file does not name" : "",
+                                called.size() == 1 ? "http.to" : "nodes and ports");
         List<String> notes = new ArrayList<>();
         if (file.files().size() > 1) {
             notes.add(

@@ -109,8 +109,8 @@ public final class InitCommand extends OrdealCommand {
         write(Map.of(yaml, draft.fill(template("compose.yaml"), folder)));
         draft.notes().forEach(out()::println);
         out().printf(
-                        "next: write your requests under operations; then run: %s --faults kill,pause%n",
-                        Program.command("run", "operations", "--system", yaml));
+                        "next: see whether it starts, with: %s%n",
+                        Program.command("try", "--system", yaml));
         return 0;
     }
 

@@ -1,15 +1,14 @@
 # yaml-language-server: $schema=ordeal.schema.json
-# To test it: ordeal run operations --system ordeal.yaml --faults kill,pause,partition
-# docs/reference/compose.md and docs/reference/applications.md explain every line.
+# To see whether it starts: ordeal try
+# docs/your-application.md leads on from here.
 
 name: %s
 cluster: virtual    # a simulation without a real network; attach runs the project on your Docker engine
 date: TOMORROW    # the day on which the simulation starts: certificates must be valid then
 compose:
   file: %s
-  nodes: [%s]    # the services that clients call; all others run, too
   # images: [images.tar]    # from docker save; then no engine is needed
-ports: {client: %s}    # in their containers
+%s
 
 # What clients do. Replace this request by those of your application. ordeal try shows what they send and get.
 # For log-ins and ids from the server, see docs/reference/http-apis.md.
