@@ -43,10 +43,14 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
                         && !parts[0].equals(OutsideFault.KIND)
                         && isService.test(parts[1]);
         if (!kinds.contains(name) && !narrower.contains(name) && !isAtService) {
+            boolean isOfKnownKind = parts.length > 1 && kinds.contains(parts[0]);
             map.problem(
                     name,
-                    "tolerates: there is no fault \"%s\"; choose from %s, or add a variant or a service, as in \"disk:full\""
-                            .formatted(name, String.join(", ", kinds)));
+                    isOfKnownKind
+                            ? "tolerates: there is no fault \"%s\", because \"%s\" is neither a service nor a variant of %s"
+                                    .formatted(name, parts[1], parts[0])
+                            : "tolerates: there is no fault \"%s\"; choose from %s, or add a variant or a service, as in \"disk:full\""
+                                    .formatted(name, String.join(", ", kinds)));
         }
         String word = map.text(name).toLowerCase(Locale.ROOT);
         if (!List.of("true", "yes", "false", "no").contains(word)) {

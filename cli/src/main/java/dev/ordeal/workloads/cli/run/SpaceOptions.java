@@ -125,7 +125,7 @@ final class SpaceOptions {
                 system
                         + (version == null ? "" : Systems.VERSION + version)
                         + (mode == null ? "" : Systems.MODE + mode);
-        TestedSystem tested = kind.running(Choices.system(name));
+        TestedSystem tested = WrongArgument.ifRefused(() -> kind.running(Choices.system(name)));
         new Choices.PlantedBugs().require("bug", bug);
         Set<Space.Part> fixed = EnumSet.noneOf(Space.Part.class);
         return WrongArgument.ifRefused(() -> {

@@ -18,6 +18,8 @@ def answer(method, ref, action=""):
     if bug == "raises":
         print("KeyError: 'price'", flush=True)
         return 500, {}
+    if bug == "nests" and action == "pay":
+        return 200, "[" * 1000 + "]" * 1000
     if action == "pay":
         if ref not in orders:
             return 404, {}
@@ -34,5 +36,5 @@ while True:
         words = client.recv(4096).decode().split()
         if words:
             status, result = answer(words[0], *words[1].split("/")[2:])
-            body = json.dumps(result)
+            body = result if isinstance(result, str) else json.dumps(result)
             client.sendall(f"HTTP/1.1 {status} -\r\nConnection: close\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
