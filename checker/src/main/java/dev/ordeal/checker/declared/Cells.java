@@ -1,12 +1,12 @@
 package dev.ordeal.checker.declared;
 
 import com.fasterxml.jackson.core.JsonPointer;
-import java.util.LinkedHashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Result;
 import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,7 +71,8 @@ final class Cells {
             fields.put(at.toString(), node);
         }
         node.properties()
-                .forEach(field -> addFields(at.appendProperty(field.getKey()), field.getValue(), fields));
+                .forEach(field ->
+                        addFields(at.appendProperty(field.getKey()), field.getValue(), fields));
         for (int i = 0; node.isArray() && i < node.size(); i++) {
             addFields(at.appendIndex(i), node.get(i), fields);
         }
@@ -80,14 +81,17 @@ final class Cells {
     /// For each field of a row that has one of these values, by its pointer, the `where` that asks for it.
     static Map<String, String> conditionsFor(JsonNode row, Map<String, Object> values) {
         Map<String, String> conditions = new LinkedHashMap<>();
-        fields(row).forEach((pointer, field) ->
-                values.forEach((name, value) -> {
-                    if (text(field).equals(text(value))) {
-                        conditions.putIfAbsent(
-                                pointer,
-                                "where: {%s: \"{%s}\"}".formatted(pointer.isEmpty() ? "/" : pointer, name));
-                    }
-                }));
+        fields(row)
+                .forEach((pointer, field) ->
+                        values.forEach((name, value) -> {
+                            if (text(field).equals(text(value))) {
+                                conditions.putIfAbsent(
+                                        pointer,
+                                        "where: {%s: \"{%s}\"}"
+                                                .formatted(
+                                                        pointer.isEmpty() ? "/" : pointer, name));
+                            }
+                        }));
         return conditions;
     }
 

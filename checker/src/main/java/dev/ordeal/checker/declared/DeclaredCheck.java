@@ -1,7 +1,5 @@
 package dev.ordeal.checker.declared;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.UndecidedReason;
@@ -14,8 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -135,7 +135,9 @@ public record DeclaredCheck(
     /// The read for an operation, which has all values of the source.
     Read readFor(Operation operation, Map<String, Object> known) {
         Map<String, Object> values = new TreeMap<>(known);
-        values.keySet().removeIf(name -> !source.values.contains(name) && !name.equals(UnsentLookups.MARK));
+        values.keySet()
+                .removeIf(
+                        name -> !source.values.contains(name) && !name.equals(UnsentLookups.MARK));
         if (source.isPerClient) {
             values.put(FOR_PROCESS, operation.process());
         }

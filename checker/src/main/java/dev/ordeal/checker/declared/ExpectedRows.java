@@ -7,10 +7,10 @@ import dev.ordeal.checker.history.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -67,7 +67,9 @@ final class ExpectedRows {
             addAcknowledged(lookup, flow);
         } else if (lookup.isPossible() && outcome == Outcome.FAILED) {
             notDone.add(lookup);
-        } else if (lookup.isPossible() && promise.afterStep() == 0 && flow.acknowledgedSteps() > 0) {
+        } else if (lookup.isPossible()
+                && promise.afterStep() == 0
+                && flow.acknowledgedSteps() > 0) {
             interrupted.add(new Interrupted(lookup, flow));
             addCopies(lookup, flow);
         }
@@ -89,7 +91,9 @@ final class ExpectedRows {
                             ? copy.step() >= promise.afterStep()
                             : lookup.call().outcome() == Outcome.OK
                                     && copy.step() == flow.acknowledgedSteps();
-            copies.add(new Copy(lookup, lookup.with(copy.values()), copy.values().keySet(), needsARow));
+            copies.add(
+                    new Copy(
+                            lookup, lookup.with(copy.values()), copy.values().keySet(), needsARow));
         }
     }
 
@@ -150,8 +154,10 @@ final class ExpectedRows {
                         .toList();
         return check.where().keySet().stream()
                 .filter(pointer ->
-                        !rows.isEmpty() && rows.stream().allMatch(row -> row.at(pointer).isMissingNode()))
-                .map(pointer -> "there is no %s in %s".formatted(pointer, Cells.shown(rows.getFirst())))
+                        !rows.isEmpty()
+                                && rows.stream().allMatch(row -> row.at(pointer).isMissingNode()))
+                .map(pointer ->
+                        "there is no %s in %s".formatted(pointer, Cells.shown(rows.getFirst())))
                 .findFirst();
     }
 
@@ -162,7 +168,10 @@ final class ExpectedRows {
         }
         inspection.compared(() ->
                 "expected a row%s for %s, and got %s"
-                        .formatted(check.conditionText(lookup.identity()), lookup.text(), Cells.shown(answer.rows())));
+                        .formatted(
+                                check.conditionText(lookup.identity()),
+                                lookup.text(),
+                                Cells.shown(answer.rows())));
         if (!lookup.rowsIn(answer).isEmpty()) {
             return;
         }
@@ -234,7 +243,8 @@ final class ExpectedRows {
         }
     }
 
-    private static List<JsonNode> withValuesOf(Lookup lookup, Set<String> names, List<JsonNode> rows) {
+    private static List<JsonNode> withValuesOf(
+            Lookup lookup, Set<String> names, List<JsonNode> rows) {
         Map<String, Object> values = new TreeMap<>(lookup.values());
         values.keySet().retainAll(names);
         return rows.stream().filter(row -> !Cells.conditionsFor(row, values).isEmpty()).toList();
@@ -254,7 +264,8 @@ final class ExpectedRows {
         for (Interrupted each : interrupted) {
             int steps = each.flow.acknowledgedSteps();
             boolean shouldHaveARow =
-                    steps >= stepsOfARow || (each.flow.stoppedAtNotFound() && !promise.readsOtherResource());
+                    steps >= stepsOfARow
+                            || (each.flow.stoppedAtNotFound() && !promise.readsOtherResource());
             if (shouldHaveARow
                     && inspection
                             .answerIfAny(each.lookup.read())

@@ -91,7 +91,8 @@ public final class FlowRequests {
                 .filter(event -> event.f().equals(EVENT))
                 .forEach(event ->
                         byProcess
-                                .getOrDefault(String.valueOf(event.value().get("process")), List.of())
+                                .getOrDefault(
+                                        String.valueOf(event.value().get("process")), List.of())
                                 .reversed()
                                 .stream()
                                 .filter(call -> call.invokedNanos() < event.timeNanos())
@@ -124,7 +125,8 @@ public final class FlowRequests {
         Map<String, Object> kept = new TreeMap<>();
         for (int i = 0; i < requests.size(); i++) {
             if (!isSecondSuccess(i)) {
-                kept.putAll(requests.get(i).outcome == Outcome.OK ? requests.get(i).kept : Map.of());
+                kept.putAll(
+                        requests.get(i).outcome == Outcome.OK ? requests.get(i).kept : Map.of());
             }
         }
         return kept;

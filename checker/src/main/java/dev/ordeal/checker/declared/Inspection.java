@@ -1,20 +1,19 @@
 package dev.ordeal.checker.declared;
 
-import dev.ordeal.checker.history.Result;
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.Result;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -113,7 +112,9 @@ public final class Inspection {
         Inspection round = new Inspection(check, history, earlierRounds, earlierRuns.hasPassed());
         for (Operation read : reads) {
             round.attempts.put(
-                    identity(read.key(), read.argument() instanceof Map<?, ?> values ? values : Map.of()),
+                    identity(
+                            read.key(),
+                            read.argument() instanceof Map<?, ?> values ? values : Map.of()),
                     read);
             round.firstReadNanos = Math.min(round.firstReadNanos, read.invokedNanos());
         }
@@ -178,7 +179,10 @@ public final class Inspection {
     boolean hasPassedEarlier() {
         return hasPassedEarlierRun
                 || earlierRounds.stream()
-                        .anyMatch(round -> round.missing.isEmpty() && round.unclear.isEmpty() && round.doubts.isEmpty());
+                        .anyMatch(round ->
+                                round.missing.isEmpty()
+                                        && round.unclear.isEmpty()
+                                        && round.doubts.isEmpty());
     }
 
     /// The answers to all reads, with the rows that `where` selects.

@@ -62,6 +62,7 @@ record Lookup(DeclaredCheck check, Operation call, Map<String, Object> values) {
         return identity.entrySet().stream()
                 .map(value -> value.getKey() + " " + value.getValue())
                 .collect(
-                        Collectors.joining(", ", call.f() + (identity.isEmpty() ? "" : " with "), ""));
+                        Collectors.joining(
+                                ", ", call.f() + (identity.isEmpty() ? "" : " with "), ""));
     }
 }

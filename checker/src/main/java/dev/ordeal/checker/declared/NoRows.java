@@ -1,8 +1,8 @@
 package dev.ordeal.checker.declared;
 
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,7 +19,10 @@ public record NoRows(String query) implements Promise {
             List<JsonNode> rows = answer.rows();
             inspection.compared(() ->
                     "expected no rows%s%s, and got %s"
-                            .formatted(inspection.check.conditionText(Map.of()), answer.ofKey(), Cells.shown(rows)));
+                            .formatted(
+                                    inspection.check.conditionText(Map.of()),
+                                    answer.ofKey(),
+                                    Cells.shown(rows)));
             if (!rows.isEmpty()) {
                 inspection.missing(
                         inspection.check.name(),

@@ -1,8 +1,8 @@
 package dev.ordeal.checker.declared;
 
-import dev.ordeal.checker.api.Internal;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.History;
 import java.util.Set;
 import java.util.stream.Stream;

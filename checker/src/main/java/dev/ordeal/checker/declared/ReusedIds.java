@@ -1,14 +1,12 @@
 package dev.ordeal.checker.declared;
 
 import dev.ordeal.checker.history.NemesisEvent;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.ArrayList;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Finds an id that the server gave again after a fault. A server that has lost its rows may have lost its counter too, and a new row then
 /// passes for the lost one. An upsert also repeats ids, but it does so without a fault, or for the same key or value.
@@ -36,7 +34,7 @@ final class ReusedIds {
         Pair pair = repeats.getFirst();
         inspection.undecided(
                 "%s was acknowledged before a fault and again after it, so the second row may hide that the first was lost. Add  %s  to the check. If both operations update one row, look it up by what they sent"
-                        .formatted(pair.first.text(), condition(pair, inspection)));
+                        .formatted(pair.first.text(), condition(acknowledged, inspection)));
     }
 
     /// The successive operations with the same identity, if the server chose a part of it.
@@ -46,7 +44,9 @@ final class ReusedIds {
         for (Lookup lookup : acknowledged) {
             Lookup before = latest.put(lookup.identity(), lookup);
             if (before != null
-                    && !Cells.sentBy(lookup.call()).keySet().containsAll(lookup.identity().keySet())) {
+                    && !Cells.sentBy(lookup.call())
+                            .keySet()
+                            .containsAll(lookup.identity().keySet())) {
                 repeats.add(new Pair(before, lookup));
             }
         }
@@ -63,10 +63,17 @@ final class ReusedIds {
     private static boolean followsFromASentValue(List<Lookup> acknowledged) {
         long ids = countOf(acknowledged, Lookup::identity);
         return Cells.sentBy(acknowledged.getFirst().call()).keySet().stream()
-                .map(name -> (Function<Lookup, String>) lookup -> Cells.text(lookup.values().get(name)))
+                .map(name ->
+                        (Function<Lookup, String>) lookup -> Cells.text(lookup.values().get(name)))
                 .anyMatch(value ->
                         countOf(acknowledged, value) == ids
-                                && countOf(acknowledged, lookup -> List.of(value.apply(lookup), lookup.identity())) == ids);
+                                && countOf(
+                                                acknowledged,
+                                                lookup ->
+                                                        List.of(
+                                                                value.apply(lookup),
+                                                                lookup.identity()))
+                                        == ids);
     }
 
     private static long countOf(List<Lookup> lookups, Function<Lookup, ?> distinction) {
@@ -74,8 +81,8 @@ final class ReusedIds {
     }
 
     /// The `where` that compares the row with what the operation sent.
-    private static String condition(Pair pair, Inspection inspection) {
-        return Stream.of(pair.second, pair.first)
+    private static String condition(List<Lookup> acknowledged, Inspection inspection) {
+        return acknowledged.stream()
                 .flatMap(lookup -> {
                     Map<String, Object> unique = new LinkedHashMap<>(Cells.sentBy(lookup.call()));
                     unique.keySet().removeIf(name -> !name.equals(Cells.VALUE));

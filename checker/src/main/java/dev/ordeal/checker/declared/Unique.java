@@ -1,6 +1,5 @@
 package dev.ordeal.checker.declared;
 
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,7 +44,9 @@ public record Unique(List<String> pointers, String resultsOf, int afterStep) imp
     public String inspect(Inspection inspection) {
         List<List<Seen>> groups =
                 resultsOf.isEmpty()
-                        ? inspection.answers().stream().map(answer -> read(answer, inspection)).toList()
+                        ? inspection.answers().stream()
+                                .map(answer -> read(answer, inspection))
+                                .toList()
                         : List.of(results(inspection));
         int rows = groups.stream().mapToInt(List::size).sum();
         int compared = groups.stream().mapToInt(group -> compare(group, inspection)).sum();
@@ -53,7 +55,8 @@ public record Unique(List<String> pointers, String resultsOf, int afterStep) imp
                     rows == 0
                             ? "there was no row to compare"
                             : "each of %s has a null at %s"
-                                    .formatted(Cells.rowCount(rows), String.join(" or ", pointers)));
+                                    .formatted(
+                                            Cells.rowCount(rows), String.join(" or ", pointers)));
         }
         return "no duplicate in " + Cells.rowCount(compared);
     }
@@ -108,11 +111,15 @@ public record Unique(List<String> pointers, String resultsOf, int afterStep) imp
         for (FlowRequests.SecondCopy copy : flow.differentCopies()) {
             JsonNode different = Cells.json(copy.values());
             if (pointers.stream()
-                    .anyMatch(pointer -> !pointer.isEmpty() && !different.at(pointer).isMissingNode())) {
+                    .anyMatch(pointer ->
+                            !pointer.isEmpty() && !different.at(pointer).isMissingNode())) {
                 inspection.wrong(
                         "duplicate",
                         "%s was sent twice, and its copies got %s and %s"
-                                .formatted(resultsOf, Cells.shown(flow.kept()), Cells.shown(different)),
+                                .formatted(
+                                        resultsOf,
+                                        Cells.shown(flow.kept()),
+                                        Cells.shown(different)),
                         () -> Stream.of(call));
             }
         }
@@ -129,14 +136,19 @@ public record Unique(List<String> pointers, String resultsOf, int afterStep) imp
                                 .formatted(String.join(" or ", pointers), Cells.shown(seen.row)));
             } else if (cells.stream().noneMatch(JsonNode::isNull)) {
                 byValues.computeIfAbsent(
-                                cells.stream().map(Cells::text).toList(), first -> new ArrayList<>())
+                                cells.stream().map(Cells::text).toList(),
+                                first -> new ArrayList<>())
                         .add(seen);
             }
         }
         inspection.compared(() ->
                 "expected different values at %s, and got %s"
                         .formatted(
-                                String.join(" and ", pointers.stream().map(pointer -> pointer.isEmpty() ? "/" : pointer).toList()),
+                                String.join(
+                                        " and ",
+                                        pointers.stream()
+                                                .map(pointer -> pointer.isEmpty() ? "/" : pointer)
+                                                .toList()),
                                 Cells.shown(
                                         byValues.keySet().stream()
                                                 .map(values -> String.join(", ", values))
@@ -151,7 +163,8 @@ public record Unique(List<String> pointers, String resultsOf, int afterStep) imp
                                 .formatted(Cells.shown(equal.getFirst().row), resultsOf));
             }
         });
-        return (int) byValues.values().stream().flatMap(List::stream).filter(Seen::isCertain).count();
+        return (int)
+                byValues.values().stream().flatMap(List::stream).filter(Seen::isCertain).count();
     }
 
     private void report(List<String> values, List<Seen> equal, Inspection inspection) {

@@ -28,7 +28,12 @@ final class UnsentLookups {
 
     private static final Pattern NUMBERED = Pattern.compile("(\\D*)(\\d{1,18}(\\.\\d+)?)");
     private static final List<String> ALPHABETS =
-            List.of("0123456789", "abcdef", "ghijklmnopqrstuvwxyz", "ABCDEF", "GHIJKLMNOPQRSTUVWXYZ");
+            List.of(
+                    "0123456789",
+                    "abcdef",
+                    "ghijklmnopqrstuvwxyz",
+                    "ABCDEF",
+                    "GHIJKLMNOPQRSTUVWXYZ");
 
     /// Only the end of a text changes, because a server may validate a prefix, or the version of a UUID.
     private static final int CHANGED_CHARACTERS = 6;
@@ -57,15 +62,16 @@ final class UnsentLookups {
 
     private static Lookup unsent(Lookup model, Set<String> names, List<Lookup> all, int number) {
         Map<String, Object> values = new TreeMap<>(Map.of(MARK, true));
-        model.values().forEach((name, value) -> {
-            if (names.contains(name)) {
-                Set<String> taken =
-                        all.stream()
-                                .map(lookup -> Cells.text(lookup.values().get(name)))
-                                .collect(Collectors.toSet());
-                values.put(name, unsentValue(value, taken, number));
-            }
-        });
+        model.values()
+                .forEach((name, value) -> {
+                    if (names.contains(name)) {
+                        Set<String> taken =
+                                all.stream()
+                                        .map(lookup -> Cells.text(lookup.values().get(name)))
+                                        .collect(Collectors.toSet());
+                        values.put(name, unsentValue(value, taken, number));
+                    }
+                });
         return model.with(values);
     }
 
@@ -133,17 +139,21 @@ final class UnsentLookups {
                                         .formatted(
                                                 lookup.text(),
                                                 Cells.shown(falseRows.getFirst().getFirst()),
-                                                advice(falseRows.getFirst().getFirst(), inspection)),
+                                                advice(
+                                                        falseRows.getFirst().getFirst(),
+                                                        inspection)),
                                 lookup.call()));
     }
 
     /// The rows that the unsent values got, without errors and empty answers.
     private List<List<JsonNode>> answers(
-            Inspection inspection,
-            BiFunction<Lookup, Inspection.Answer, List<JsonNode>> rows) {
+            Inspection inspection, BiFunction<Lookup, Inspection.Answer, List<JsonNode>> rows) {
         return unsent.stream()
                 .flatMap(lookup ->
-                        inspection.answerIfAny(lookup.read()).map(answer -> rows.apply(lookup, answer)).stream())
+                        inspection
+                                .answerIfAny(lookup.read())
+                                .map(answer -> rows.apply(lookup, answer))
+                                .stream())
                 .filter(found -> !found.isEmpty())
                 .toList();
     }
@@ -194,11 +204,13 @@ final class UnsentLookups {
         List<String> conditions = new ArrayList<>();
         for (Lookup lookup : acknowledged) {
             for (JsonNode row : inspection.rowsOf(lookup)) {
-                Cells.conditionsFor(row, lookup.identity()).forEach((pointer, condition) -> {
-                    if (!falseFields.containsKey(pointer) || falseFields.get(pointer).isNull()) {
-                        conditions.add(condition);
-                    }
-                });
+                Cells.conditionsFor(row, lookup.identity())
+                        .forEach((pointer, condition) -> {
+                            if (!falseFields.containsKey(pointer)
+                                    || falseFields.get(pointer).isNull()) {
+                                conditions.add(condition);
+                            }
+                        });
             }
         }
         return conditions.isEmpty()

@@ -50,12 +50,15 @@ class LookupsTest {
                 !wait.isEmpty());
     }
 
-    private void read(DeclaredCheck check, Function<String, String> answers) throws JsonProcessingException {
+    private void read(DeclaredCheck check, Function<String, String> answers)
+            throws JsonProcessingException {
         History load = log.exactHistory();
         for (DeclaredCheck.Read read :
-                Stream.concat(check.reads(load).stream(), check.optionalReads(load).stream()).toList()) {
+                Stream.concat(check.reads(load).stream(), check.optionalReads(load).stream())
+                        .toList()) {
             long process = ++now;
-            log.invoke(now, process, read.f(), null, new Result.Value(read.values()), null, null, 0);
+            log.invoke(
+                    now, process, read.f(), null, new Result.Value(read.values()), null, null, 0);
             String id = String.valueOf(read.values().get("value"));
             String answer = answers.apply(id).replace("ID", id).replace("NOW", "" + now);
             if (answer.equals("error")) {
@@ -91,12 +94,17 @@ class LookupsTest {
             String first, String second, String unsent, String pointer, String label, String words)
             throws JsonProcessingException {
         DeclaredCheck check =
-                check(new Each("buy"), pointer == null ? Map.of() : Map.of(pointer, "{value}"), "true");
+                check(
+                        new Each("buy"),
+                        pointer == null ? Map.of() : Map.of(pointer, "{value}"),
+                        "true");
         read(check, id -> Map.of("1", first, "2", second).getOrDefault(id, unsent));
         Finding finding = check.judge(log.exactHistory(), Duration.ZERO);
         assertThat(finding.verdict().label()).isEqualTo(label);
         assertThat(finding.verdict().sentence()).contains(words);
-        assertThat(check.judge(log.exactHistory(), PATIENCE).isUndecidedBecause(UndecidedReason.WORK_PENDING))
+        assertThat(
+                        check.judge(log.exactHistory(), PATIENCE)
+                                .isUndecidedBecause(UndecidedReason.WORK_PENDING))
                 .isEqualTo(!label.equals("valid"));
     }
 
@@ -170,7 +178,8 @@ class LookupsTest {
         Finding finding = check.judge(log.exactHistory(), PATIENCE);
         assertThat(finding.verdict().label()).isEqualTo(label);
         assertThat(finding.verdict().sentence() + finding.details().warnings()).contains(words);
-        assertThat(finding.details().warnings().isEmpty()).isEqualTo(!wait.isEmpty() || kind.equals("unique"));
+        assertThat(finding.details().warnings().isEmpty())
+                .isEqualTo(!wait.isEmpty() || kind.equals("unique"));
     }
 
     @Test
@@ -178,6 +187,7 @@ class LookupsTest {
         DeclaredCheck check = check(new Each("buy"), Map.of(), "false");
         read(check, id -> "null");
         EarlierResult passed = new EarlierResult(true, null, List.of());
-        assertThat(check.judge(log.exactHistory(), PATIENCE, passed).verdict().label()).isEqualTo("valid");
+        assertThat(check.judge(log.exactHistory(), PATIENCE, passed).verdict().label())
+                .isEqualTo("valid");
     }
 }

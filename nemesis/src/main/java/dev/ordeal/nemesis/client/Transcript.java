@@ -1,9 +1,8 @@
 package dev.ordeal.nemesis.client;
 
-import dev.ordeal.checker.api.Internal;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.FlowErrors;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Result;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What clients send and receive for operations that run one at a time, for somebody who debugs a description.

@@ -1,8 +1,8 @@
 package dev.ordeal.nemesis.outside;
 
-import dev.ordeal.checker.api.Internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.api.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -115,7 +115,8 @@ class FlowChecksTest {
                             new NemesisEvent.FaultInjected(
                                     ++time, kill, List.of("db"), List.of(), List.of()));
                 }
-                log.invoke(++time, ++process, "buy", "k1", new Result.Value(flow.ref), null, null, 0);
+                log.invoke(
+                        ++time, ++process, "buy", "k1", new Result.Value(flow.ref), null, null, 0);
                 log.nemesis(event(++time, process, flow));
                 if (flow.status == 200) {
                     Result kept = new Result.Value(Map.of("order", flow.ids.getFirst()));
@@ -125,10 +126,13 @@ class FlowChecksTest {
                 }
             }
             for (DeclaredCheck.Read read : reads) {
-                log.invoke(++time, 0, read.f(), null, new Result.Value(read.values()), null, null, 0);
+                log.invoke(
+                        ++time, 0, read.f(), null, new Result.Value(read.values()), null, null, 0);
                 List<Map<String, Object>> rows =
                         table.stream()
-                                .filter(row -> read.values().get("order") instanceof Number id && id.longValue() == row.id)
+                                .filter(row ->
+                                        read.values().get("order") instanceof Number id
+                                                && id.longValue() == row.id)
                                 .map(row -> Map.<String, Object>of("id", row.id, "ref", row.ref))
                                 .toList();
                 log.ok(++time, 0, read.f(), null, new Result.Value(rows), -1);
@@ -144,23 +148,31 @@ class FlowChecksTest {
             String outcome = Map.of(200, "ok", 409, "refused").getOrDefault(flow.status, "unknown");
             requests.add(request(2, 1, outcome, flow.status, Map.of()));
             return new NemesisEvent.Foreign(
-                    time, "flow", Map.of("process", process, "operation", "buy", "requests", requests));
+                    time,
+                    "flow",
+                    Map.of("process", process, "operation", "buy", "requests", requests));
         }
 
         private static Map<String, Object> request(
                 int step, int copy, String outcome, int status, Map<String, Object> kept) {
-            return Map.of("step", step, "copy", copy, "outcome", outcome, "status", status, "kept", kept);
+            return Map.of(
+                    "step", step, "copy", copy, "outcome", outcome, "status", status, "kept", kept);
         }
 
         /// Whether an operation that succeeded has no row, and no later one of those was given its id.
         boolean hasLostACompletedFlow() {
             Set<Long> ids = table.stream().map(Row::id).collect(Collectors.toSet());
-            return flows.stream().anyMatch(flow -> flow.status == 200 && !ids.contains(flow.ids.getFirst()));
+            return flows.stream()
+                    .anyMatch(flow -> flow.status == 200 && !ids.contains(flow.ids.getFirst()));
         }
 
         /// Two operations with one id are also what an upsert by their key does, unless a third has another id.
         boolean showsAReusedId() {
-            List<Long> ids = flows.stream().filter(flow -> flow.status == 200).map(flow -> flow.ids.getFirst()).toList();
+            List<Long> ids =
+                    flows.stream()
+                            .filter(flow -> flow.status == 200)
+                            .map(flow -> flow.ids.getFirst())
+                            .toList();
             long distinct = ids.stream().distinct().count();
             return 1 < distinct && distinct < ids.size();
         }
@@ -185,7 +197,8 @@ class FlowChecksTest {
     void aCompleteDescriptionGetsTheTrueVerdict() {
         List<Run> runs = runs(false).toList();
         for (Run run : runs) {
-            DeclaredCheck check = check(new Each("buy", run.createsAt, false), Map.of("/ref", "{value}"));
+            DeclaredCheck check =
+                    check(new Each("buy", run.createsAt, false), Map.of("/ref", "{value}"));
             assertThat(run.judge(check).label())
                     .as("%s", run)
                     .isEqualTo(run.isExplained() ? "valid" : "violated");
@@ -197,49 +210,69 @@ class FlowChecksTest {
     @Test
     void theShortestDescriptionRaisesNoFalseAlarmAndPassesNoVisibleDamage() {
         Set<String> lines = new HashSet<>();
-        runs(false).forEach(run -> {
-            Verdict verdict = run.judge(check(new Each("buy"), Map.of()));
-            boolean hasTwoRows =
-                    run.table.stream().map(Row::ref).distinct().count() < run.table.size();
-            boolean wasNotFound =
-                    run.flows.stream()
-                            .anyMatch(flow ->
-                                    flow.status == 404
-                                            && run.table.stream().noneMatch(row -> row.id == flow.ids.getFirst()));
-            if (run.isExplained()) {
-                assertThat(verdict.label()).as("%s", run).isNotEqualTo("violated");
-            } else if (hasTwoRows || run.hasLostACompletedFlow()) {
-                assertThat(verdict.label()).as("%s", run).isEqualTo("violated");
-            } else if (wasNotFound || run.showsAReusedId()) {
-                assertThat(verdict.label()).as("%s", run).isNotEqualTo("valid");
-            }
-            if (verdict instanceof Verdict.Undecided) {
-                lines.add(verdict.sentence().replaceAll(".*Add  (.*?)  to the check.*", "$1"));
-            }
-        });
+        runs(false)
+                .forEach(run -> {
+                    Verdict verdict = run.judge(check(new Each("buy"), Map.of()));
+                    boolean hasTwoRows =
+                            run.table.stream().map(Row::ref).distinct().count() < run.table.size();
+                    boolean wasNotFound =
+                            run.flows.stream()
+                                    .anyMatch(flow ->
+                                            flow.status == 404
+                                                    && run.table.stream()
+                                                            .noneMatch(row ->
+                                                                    row.id == flow.ids.getFirst()));
+                    if (run.isExplained()) {
+                        assertThat(verdict.label()).as("%s", run).isNotEqualTo("violated");
+                    } else if (hasTwoRows || run.hasLostACompletedFlow()) {
+                        assertThat(verdict.label()).as("%s", run).isEqualTo("violated");
+                    } else if (wasNotFound || run.showsAReusedId()) {
+                        assertThat(verdict.label()).as("%s", run).isNotEqualTo("valid");
+                    }
+                    if (verdict instanceof Verdict.Undecided) {
+                        lines.add(
+                                verdict.sentence()
+                                        .replaceAll(".*Add  (.*?)  to the check.*", "$1"));
+                    }
+                });
         assertThat(lines).contains("after_step: 1", "where: {/ref: \"{value}\"}");
     }
 
     @Test
     void aCorrectServerIsValidWhicheverStepCreatesTheRow() {
-        runs(true).forEach(run -> {
-            assertThat(run.judge(check(new Each("buy"), Map.of())).label()).as("%s", run).isEqualTo("valid");
-            assertThat(run.judge(check(new Unique(List.of("/order"), "buy"), Map.of())).label())
-                    .as("%s", run)
-                    .isEqualTo("valid");
-        });
+        runs(true)
+                .forEach(run -> {
+                    assertThat(run.judge(check(new Each("buy"), Map.of())).label())
+                            .as("%s", run)
+                            .isEqualTo("valid");
+                    assertThat(
+                                    run.judge(check(new Unique(List.of("/order"), "buy"), Map.of()))
+                                            .label())
+                            .as("%s", run)
+                            .isEqualTo("valid");
+                });
     }
 
     @Test
     void uniqueSeesCopiesAndInterruptedFlows() {
-        runs(false).forEach(run -> {
-            boolean hasDuplicate =
-                    run.flows.stream().anyMatch(flow -> flow.rows().count() > 1)
-                            || run.flows.stream().map(flow -> flow.ids.getFirst()).distinct().count() < run.flows.size();
-            assertThat(run.judge(check(new Unique(List.of("/order"), "buy", 1), Map.of())).label())
-                    .as("%s", run)
-                    .isEqualTo(hasDuplicate ? "violated" : "valid");
-        });
+        runs(false)
+                .forEach(run -> {
+                    boolean hasDuplicate =
+                            run.flows.stream().anyMatch(flow -> flow.rows().count() > 1)
+                                    || run.flows.stream()
+                                                    .map(flow -> flow.ids.getFirst())
+                                                    .distinct()
+                                                    .count()
+                                            < run.flows.size();
+                    assertThat(
+                                    run.judge(
+                                                    check(
+                                                            new Unique(List.of("/order"), "buy", 1),
+                                                            Map.of()))
+                                            .label())
+                            .as("%s", run)
+                            .isEqualTo(hasDuplicate ? "violated" : "valid");
+                });
     }
 
     private static String ofIds(boolean hasFaults, long... ids) {
@@ -249,7 +282,9 @@ class FlowChecksTest {
             flows.add(new Flow("v" + flows.size(), List.of(id), 200, hasFaults));
             table.put(id, new Row(id, flows.getLast().ref));
         }
-        return new Run(1, flows, Set.copyOf(table.values())).judge(check(new Each("buy"), Map.of())).label();
+        return new Run(1, flows, Set.copyOf(table.values()))
+                .judge(check(new Each("buy"), Map.of()))
+                .label();
     }
 
     @Test

@@ -40,9 +40,10 @@ public record Statuses(List<Rule> rules) {
                 return false;
             }
             // The body of a redirect often repeats its whole address.
-            return isOfRedirect() && response.headers().containsKey("Location")
-                    ? redirectsToText(response)
-                    : compact(response.body()).contains(text);
+            if (isOfRedirect() && response.headers().containsKey("Location")) {
+                return redirectsToText(response);
+            }
+            return compact(response.body()).contains(text);
         }
 
         private boolean redirectsToText(HttpSession.Response response) {

@@ -1,7 +1,5 @@
 package dev.ordeal.systems.yaml;
 
-import java.util.SortedMap;
-import dev.ordeal.systems.operations.Flow;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.Each;
 import dev.ordeal.checker.declared.NoRows;
@@ -10,12 +8,14 @@ import dev.ordeal.checker.declared.Total;
 import dev.ordeal.checker.declared.Unique;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.systems.operations.Call;
+import dev.ordeal.systems.operations.Flow;
 import dev.ordeal.systems.operations.HttpCall;
 import dev.ordeal.systems.operations.Variables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -79,13 +79,13 @@ final class CheckReader {
                     case UNIQUE -> unique();
                     default -> total();
                 };
-        Set<String> values =
-                promise instanceof Each each ? valuesOf(each.operation()) : Set.of();
+        Set<String> values = promise instanceof Each each ? valuesOf(each.operation()) : Set.of();
         DeclaredCheck.Source source = source(values);
         SortedMap<String, String> where = new TreeMap<>();
         check.map("where", (map, pointer) -> condition(map, pointer, values))
                 .forEach((pointer, text) -> where.put(pointer.equals("/") ? "" : pointer, text));
-        if (comparesWholeRequests() && where.keySet().stream().anyMatch(pointer -> pointer.startsWith("/answer/"))) {
+        if (comparesWholeRequests()
+                && where.keySet().stream().anyMatch(pointer -> pointer.startsWith("/answer/"))) {
             check.problem(
                     UNIQUE,
                     "unique: / compares requests without the stub's answer, so \"where\" cannot use /answer: name the fields that must be unique");
@@ -123,7 +123,8 @@ final class CheckReader {
         List<Flow.Step> steps = Flow.of(operations.call(operation).orElse(null)).steps();
         boolean readsOtherResource =
                 check.optionalText("http")
-                        .map(request -> request.replaceFirst("^\\s*\\S+\\s+", "").split("\\?", 2)[0])
+                        .map(request ->
+                                request.replaceFirst("^\\s*\\S+\\s+", "").split("\\?", 2)[0])
                         .filter(path -> steps.stream().noneMatch(step -> hasResource(step, path)))
                         .isPresent();
         return new Each(operation, afterStep(operation), readsOtherResource);

@@ -92,7 +92,10 @@ final class ChecksSection {
         CheckReader reader = new CheckReader(file, checks, name, load.operations, routes);
         reader.read().ifPresent(declared::add);
         reader.route()
-                .ifPresent(route -> stubReads.put(DeclaredCheck.READ_PREFIX + name, new StubRead(route, !reader.comparesWholeRequests())));
+                .ifPresent(route ->
+                        stubReads.put(
+                                DeclaredCheck.READ_PREFIX + name,
+                                new StubRead(route, !reader.comparesWholeRequests())));
     }
 
     /// Gives a workload its checks. Those about operations do not apply to `tests`.

@@ -304,6 +304,20 @@ final class FlowsTest {
     }
 
     @Test
+    void aRedirectIsMatchedByItsPathAndNotByItsQuery() throws Exception {
+        YamlSystem system = system("operations: {buy: {http: POST /orders, ok: [302 /orders]}}");
+        assertThat(invoke(system, 0, BUY, "302|Location: /orders/1?new=1"))
+                .isInstanceOf(Completion.Ok.class);
+        assertThat(
+                        invoke(
+                                system,
+                                0,
+                                BUY,
+                                "302 see /login?next=/orders|Location: /login?next=/orders"))
+                .isInstanceOf(Completion.Unknown.class);
+    }
+
+    @Test
     void aFormCarriesItsCookiesAndItsCsrfToken() throws Exception {
         YamlSystem system =
                 system(

@@ -1,8 +1,5 @@
 package dev.ordeal.workloads.execute;
 
-import java.nio.file.StandardCopyOption;
-import dev.ordeal.workloads.run.TriedCheck;
-import dev.ordeal.workloads.session.UserChecks;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
@@ -14,10 +11,13 @@ import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Trial;
+import dev.ordeal.workloads.run.TriedCheck;
 import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.UserChecks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -45,12 +45,17 @@ public final class TrialRun {
             return report;
         }
         List<TriedCheck> checks = new ArrayList<>(report.checks());
-        UserChecks.runPrograms(plan, history).forEach(finding -> checks.add(TriedCheck.ofProgram(finding)));
+        UserChecks.runPrograms(plan, history)
+                .forEach(finding -> checks.add(TriedCheck.ofProgram(finding)));
         return new Trial.Report(report.entries(), checks, report.secrets(), report.failure());
     }
 
     private static Trial.Report trial(
-            Scenario plan, Path nodes, Path history, Consumer<String> notes, Cancellation cancellation)
+            Scenario plan,
+            Path nodes,
+            Path history,
+            Consumer<String> notes,
+            Cancellation cancellation)
             throws IOException {
         Folders.delete(nodes);
         Files.createDirectories(Objects.requireNonNull(nodes.toAbsolutePath().getParent()));
@@ -86,7 +91,10 @@ public final class TrialRun {
                 stop) {
             var unused = jvm.attempt(plan);
             Folders.move(jvm.lastTry().nodes(), nodes);
-            Files.copy(jvm.lastTry().path().resolve(HISTORY), history, StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(
+                    jvm.lastTry().path().resolve(HISTORY),
+                    history,
+                    StandardCopyOption.REPLACE_EXISTING);
             Trial.Report report =
                     new ObjectMapper()
                             .readValue(
@@ -108,6 +116,9 @@ public final class TrialRun {
     static void runInside(Scenario plan, Cluster cluster, EventLoop loop) throws IOException {
         Files.write(
                 InsideRun.FOLDER.resolve(REPORT),
-                new ObjectMapper().writeValueAsBytes(new Trial(plan, cluster, loop).run(InsideRun.FOLDER.resolve(HISTORY))));
+                new ObjectMapper()
+                        .writeValueAsBytes(
+                                new Trial(plan, cluster, loop)
+                                        .run(InsideRun.FOLDER.resolve(HISTORY))));
     }
 }

@@ -1,7 +1,7 @@
 package dev.ordeal.workloads.run;
 
-import dev.ordeal.checker.declared.FlowRequests;
 import dev.ordeal.checker.declared.DeclaredCheck;
+import dev.ordeal.checker.declared.FlowRequests;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
@@ -137,7 +137,8 @@ final class Recorder {
 
     /// The requests of an open operation.
     void flow(Map<String, @Nullable Object> requests) {
-        if (recordsOperations && !(hasLegacyFlows && FlowRequests.of(requests).isOnlyInterrupted())) {
+        if (recordsOperations
+                && !(hasLegacyFlows && FlowRequests.of(requests).isOnlyInterrupted())) {
             add(now -> new NemesisEvent.Foreign(now, ClientSessions.FLOW, requests));
         }
     }

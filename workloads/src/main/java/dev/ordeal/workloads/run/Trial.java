@@ -1,35 +1,35 @@
 package dev.ordeal.workloads.run;
 
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.Optional;
 import dev.ordeal.checker.ErrorKind;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.declared.NoRows;
+import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.LateWork;
+import dev.ordeal.checker.declared.NoRows;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.HistoryWriter;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
-import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.workloads.plan.Patience;
-import dev.ordeal.checker.declared.DeclaredCheck;
-import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.Transcript;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.workload.DescribedWorkload;
 import dev.ordeal.workloads.workload.Workload;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -49,7 +49,11 @@ public final class Trial {
     /// What a trial has shown.
     ///
     /// @param failure why it ended early; empty if it did not
-    public record Report(List<Transcript.Entry> entries, List<TriedCheck> checks, List<String> secrets, String failure) {}
+    public record Report(
+            List<Transcript.Entry> entries,
+            List<TriedCheck> checks,
+            List<String> secrets,
+            String failure) {}
 
     private final Scenario plan;
     private final Workload workload;
@@ -108,7 +112,8 @@ public final class Trial {
             Finding finding = findings.get(i);
             List<String> details = new ArrayList<>(declared.get(i).comparisons(draft.history()));
             details.addAll(finding.details().warnings());
-            if (neverSawWork.contains(declared.get(i)) && finding.verdict() instanceof Verdict.Valid) {
+            if (neverSawWork.contains(declared.get(i))
+                    && finding.verdict() instanceof Verdict.Valid) {
                 details.add(
                         "note: the query had no row right after the operations either, so make sure that it can find unfinished work");
             }
@@ -144,9 +149,15 @@ public final class Trial {
         Patience patience = Patience.of(plan);
         History history = draft.history();
         List<Finding> findings =
-                declared.stream().map(check -> check.judge(history, patience.ofDeclared())).toList();
-        Duration longest = plan.spec().cluster().isVirtual() ? WAIT_IN_VIRTUAL_TIME : WAIT_IN_REAL_TIME;
-        Duration next = patience.readAfter(waited).filter(time -> time.compareTo(longest) <= 0).orElse(null);
+                declared.stream()
+                        .map(check -> check.judge(history, patience.ofDeclared()))
+                        .toList();
+        Duration longest =
+                plan.spec().cluster().isVirtual() ? WAIT_IN_VIRTUAL_TIME : WAIT_IN_REAL_TIME;
+        Duration next =
+                patience.readAfter(waited)
+                        .filter(time -> time.compareTo(longest) <= 0)
+                        .orElse(null);
         Optional<String> missing = LateWork.pending(findings);
         if (next == null || missing.isEmpty()) {
             return findings;

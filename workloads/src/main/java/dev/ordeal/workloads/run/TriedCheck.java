@@ -31,7 +31,8 @@ public record TriedCheck(String name, Result result, String sentence, List<Strin
                 switch (finding.verdict()) {
                     case Verdict.Valid valid -> Result.HOLDS;
                     case Verdict.Violated violated -> Result.VIOLATED;
-                    case Verdict.Undecided undecided -> isUntested ? Result.UNTESTED : Result.UNDECIDED;
+                    case Verdict.Undecided undecided ->
+                            isUntested ? Result.UNTESTED : Result.UNDECIDED;
                 };
         return new TriedCheck(finding.check(), result, finding.verdict().sentence(), details);
     }

@@ -1,11 +1,11 @@
 package dev.ordeal.workloads.session;
 
-import dev.ordeal.checker.UndecidedReason;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;

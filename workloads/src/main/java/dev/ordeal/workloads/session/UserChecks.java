@@ -108,12 +108,12 @@ public record UserChecks(
         RunSpec spec = plan.spec();
         Patience patience = Patience.of(plan);
         return new UserChecks(
-                        spec.checkPrograms().stream().map(Stored::of).toList(),
-                        spec.finalChecks().declared(),
-                        patience.ofPrograms().toSeconds(),
-                        patience.ofDeclared().toSeconds(),
-                        !plan.rules().hasLegacyReads(),
-                        earlier);
+                spec.checkPrograms().stream().map(Stored::of).toList(),
+                spec.finalChecks().declared(),
+                patience.ofPrograms().toSeconds(),
+                patience.ofDeclared().toSeconds(),
+                !plan.rules().hasLegacyReads(),
+                earlier);
     }
 
     void writeTo(RunDirectory directory) {
@@ -182,7 +182,8 @@ public record UserChecks(
 
     private List<Finding> runPrograms(Path history) {
         RunRecord record =
-                new RunRecord(Histories.readWritten(history), List.of(), List.of(), Expectations.none());
+                new RunRecord(
+                        Histories.readWritten(history), List.of(), List.of(), Expectations.none());
         return programChecks(history).map(check -> check.check(record, Bounds.defaults())).toList();
     }
 

@@ -1,10 +1,10 @@
 package dev.ordeal.workloads.cli.run;
 
-import dev.ordeal.workloads.run.TriedCheck;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.client.Transcript;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.run.Trial;
+import dev.ordeal.workloads.run.TriedCheck;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.PrintWriter;
 import java.util.List;

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks whose description does not say enough, in a run and in `ordeal try`.
 final class WeakChecksIT {
-    private static final String WHERE = " --cluster virtual --system DIR/ordeal.yaml --results DIR/results";
+    private static final String WHERE =
+            " --cluster virtual --system DIR/ordeal.yaml --results DIR/results";
 
     @TempDir private Path directory;
 
@@ -59,8 +60,16 @@ final class WeakChecksIT {
     }
 
     @Test
+    void aResultThatNoHistoryCanHoldIsUnknown() throws IOException {
+        assertThat(service("nests", "").ordeal(2, "try" + WHERE))
+                .contains("neither done nor refused: buy");
+    }
+
+    @Test
     void tryShowsWhatACheckExpected() throws IOException {
-        assertThat(service("none", ", result: /results, where: {/ref: \"order {value}\"}").ordeal(1, "try" + WHERE))
+        assertThat(
+                        service("none", ", result: /results, where: {/ref: \"order {value}\"}")
+                                .ordeal(1, "try" + WHERE))
                 .containsSubsequence(
                         "check kept",
                         "expected a row with /ref = \"order 1\" for buy with value 1, and got [{\"ref\":\"1\"}]",
