@@ -1,0 +1,86 @@
+package dev.ordeal.workloads.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.NewJvm;
+import dev.ordeal.systems.fetch.Commands;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Searches small applications around real brokers and databases, without naming a fault. One try with a broker takes about a minute.
+@Timeout(1200)
+final class StacksIT {
+    private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
+    private static final String SEARCH = "explore operations --budget 18m --shrink 0s";
+
+    @TempDir private Path folder;
+
+    private void command(String line) throws IOException {
+        var unused = Commands.run(List.of("sh", "-c", line, "sh", HOME.toString()), folder);
+    }
+
+    private void copy(String stack) throws IOException {
+        command("cp \"$1\"/lab/src/test/resources/stacks/* \"$1\"/examples/wallet/postgres.sh .");
+        Files.copy(folder.resolve(stack + ".yaml"), folder.resolve("ordeal.yaml"));
+    }
+
+    private void change(String file, String old, String replacement) throws IOException {
+        Path path = folder.resolve(file);
+        assertThat(path).content().contains(old);
+        Files.writeString(path, Files.readString(path).replace(old, replacement));
+    }
+
+    private String ordeal(String line) throws Exception {
+        return NewJvm.ordeal(folder, List.of((line + " --system ordeal.yaml --seed 1").split(" ")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rabbitmq, basic.publish orders", "kafka, Produce orders"})
+    void aDualWriteShowsItsCommitAndNoPublish(String broker, String publish) throws Exception {
+        copy(broker);
+        assertThat(ordeal(SEARCH))
+                .contains("VIOLATED: every order is shipped", "api → db: COMMIT ⇒ COMMIT")
+                .contains("A successful order goes on with `" + publish + "`")
+                .endsWith("exit code 1");
+    }
+
+    @Test
+    void aLostUpdateInMongoDbShowsBothReadsAndWrites() throws Exception {
+        copy("mongodb");
+        assertThat(ordeal(SEARCH))
+                .contains("VIOLATED: every like counts")
+                .containsPattern("overlapped.* from find posts .*, and then both sent update posts")
+                .endsWith("exit code 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rabbitmq", "kafka", "mongodb"})
+    void theFixedVersionIsValid(String stack) throws Exception {
+        copy(stack);
+        change("ordeal.yaml", "FIXED: \"no\"", "FIXED: \"yes\"");
+        assertThat(ordeal(SEARCH + " --tries 5")).endsWith("exit code 0");
+    }
+
+    @Test
+    void tlsToTheDatabaseGetsANote() throws Exception {
+        command("cp \"$1\"/examples/wallet/* .");
+        command(
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=db -keyout db.key -out db.crt");
+        change(
+                "postgres.sh",
+                "-k ''",
+                "-k '' --ssl=on --ssl_key_file=$PWD/db.key --ssl_cert_file=$PWD/db.crt");
+        change("ordeal.yaml", "ROW_LOCKS: \"off\"", "ROW_LOCKS: \"on\"");
+        String note = "calls db:5432 over TLS";
+
+        assertThat(ordeal("run tests --faults none --time 1s")).contains(note, "sslmode=disable");
+    }
+}
