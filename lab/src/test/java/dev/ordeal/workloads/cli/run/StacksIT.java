@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Searches small applications around real brokers and databases, without naming a fault. One try with a broker takes about a minute.
+/// Searches small applications around real brokers and databases, without naming a fault. A try with a broker takes about a minute of CPU.
 @Timeout(1200)
 final class StacksIT {
     private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
