@@ -1,11 +1,16 @@
 package dev.ordeal.checker;
 
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.UnknownOutcome;
+import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.Printable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The evidence for a violation: a sentence that a reader can check, and the operations and records that it refers to.
 ///
@@ -15,19 +20,32 @@ import java.util.List;
 /// @param nodeFacts the nodes' records
 /// @param unknownOutcomes the nodes' records of relevant operations without a response
 /// @param steps for a cycle of transactions: why each comes before the next, and the last before the first; otherwise empty
+/// @param site what failed and where, if that says more than the kind
 public record Evidence(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String kind,
         String sentence,
         List<Integer> operations,
         @JsonProperty("nodes") List<NodeFact> nodeFacts,
         List<UnknownOutcome> unknownOutcomes,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> steps) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> steps,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET) @Nullable FailureSite site) {
     public Evidence {
         sentence = Printable.line(sentence);
         operations = List.copyOf(operations);
         nodeFacts = List.copyOf(nodeFacts);
         unknownOutcomes = List.copyOf(unknownOutcomes);
         steps = steps.stream().map(Printable::line).toList();
+    }
+
+    /// Evidence without a site.
+    public Evidence(
+            String kind,
+            String sentence,
+            List<Integer> operations,
+            List<NodeFact> nodeFacts,
+            List<UnknownOutcome> unknownOutcomes,
+            List<String> steps) {
+        this(kind, sentence, operations, nodeFacts, unknownOutcomes, steps, null);
     }
 
     /// Evidence for a violation without a name.
@@ -50,6 +68,15 @@ public record Evidence(
     }
 
     Evidence with(List<UnknownOutcome> outcomes) {
-        return new Evidence(kind, sentence, operations, nodeFacts, outcomes, steps);
+        return new Evidence(kind, sentence, operations, nodeFacts, outcomes, steps, site);
+    }
+
+    Evidence at(@Nullable FailureSite other) {
+        return new Evidence(kind, sentence, operations, nodeFacts, unknownOutcomes, steps, other);
+    }
+
+    @Internal
+    public Evidence withNodeFacts(List<NodeFact> facts) {
+        return new Evidence(kind, sentence, operations, facts, unknownOutcomes, steps, site);
     }
 }

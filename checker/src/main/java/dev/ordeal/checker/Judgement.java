@@ -1,6 +1,9 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.api.Internal;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The results of all checks of a record.
 public record Judgement(List<Finding> findings) {
@@ -8,13 +11,26 @@ public record Judgement(List<Finding> findings) {
         findings = List.copyOf(findings);
     }
 
-    /// The findings that are violations, in the order of the checks.
+    /// The findings that are violations, in the order of the checks. Lost data matters more than a line in a log, so that comes last.
     public List<Finding> violated() {
-        return findings.stream().filter(Finding::isViolated).toList();
+        return ranked().filter(Finding::isViolated).toList();
+    }
+
+    private Stream<Finding> ranked() {
+        return findings.stream().sorted(Comparator.comparing(NodeFailures::isOnlyLogged));
+    }
+
+    /// Whether a node has ended by itself, without an excuse.
+    @Internal
+    public boolean hasEndedNode() {
+        return violated().stream()
+                .anyMatch(finding ->
+                        finding.check().equals(NodeFailures.NAME)
+                                && !NodeFailures.isOnlyLogged(finding));
     }
 
     /// The worst verdict: violated outranks undecided, and undecided outranks valid.
     public Verdict verdict() {
-        return Verdict.worst(findings.stream().map(Finding::verdict).toList());
+        return Verdict.worst(ranked().map(Finding::verdict).toList());
     }
 }

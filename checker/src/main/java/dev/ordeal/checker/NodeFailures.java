@@ -43,11 +43,16 @@ final class NodeFailures {
             String rule = failed.hasEnded() ? ENDED : REPORTED;
             rules.add(rule);
             String sentence = Invariants.timed(failed.sentence(), failed.timeNanos());
+            if (!failed.hasEnded() && failed.site() != null) {
+                sentence += "; if that line is harmless, pass a part of it to --allow";
+            }
             String node = failed.node();
             List<NodeFact> log =
                     failed.log().stream().map(line -> NodeFact.logLine(node, line)).toList();
             String kind = kind(rule, failed.reason());
-            failures.add(new Evidence(kind, sentence, List.of(), log, List.of(), List.of()));
+            failures.add(
+                    new Evidence(kind, sentence, List.of(), log, List.of(), List.of())
+                            .at(failed.site()));
         }
         String were = excused == 1 ? "was" : "were";
         String others = ", except for %s that %s to be expected".formatted(excused, were);
@@ -57,6 +62,12 @@ final class NodeFailures {
         String valid = none + (excused == 0 ? "" : others) + routineExits(history);
         List<String> open = unchecked.stream().limit(MAX_UNCHECKED).toList();
         return Finding.of(NAME, failures, open, valid, broken, figures);
+    }
+
+    /// Whether this check has found only failures after which the nodes kept running.
+    static boolean isOnlyLogged(Finding finding) {
+        return finding.check().equals(NAME)
+                && finding.rules().stream().map(Rule::name).toList().equals(List.of(REPORTED));
     }
 
     private static String routineExits(History history) {

@@ -1,6 +1,9 @@
 package dev.ordeal.checker;
 
 import dev.ordeal.checker.commit.NodeFact;
+import dev.ordeal.checker.failure.FailedTests;
+import dev.ordeal.checker.failure.FailureSite;
+import dev.ordeal.checker.failure.StackTrace;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
@@ -8,9 +11,12 @@ import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Descriptions;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,6 +30,9 @@ public final class TestCommands {
 
     /// As many as the report for a terminal shows.
     private static final int LINES = 12;
+
+    /// If more tests of one command fail, they have a common cause.
+    private static final int MAX_TESTS = 10;
 
     /// How test runners begin the line that says most, the best first: pytest, Go, TAP, others.
     private static final List<Pattern> TELLING =
@@ -45,7 +54,7 @@ public final class TestCommands {
         long loadBegan = history.enteredNanos(RunPhase.LOAD);
         long loadEnded = history.enteredNanos(RunPhase.HEAL);
         long finalPhase = history.enteredNanos(RunPhase.FINAL);
-        Map<String, Evidence> firstFailures = new LinkedHashMap<>();
+        Map<String, List<Evidence>> failures = new LinkedHashMap<>();
         boolean hasLoad = false;
         boolean hasResult = false;
         int unknown = 0;
@@ -58,8 +67,8 @@ public final class TestCommands {
                     command.invokedNanos() >= loadBegan && command.invokedNanos() < loadEnded;
             hasLoad |= isOfLoad;
             if (hasFailed(command)) {
-                firstFailures.computeIfAbsent(
-                        command.f(), name -> failure(command, command.returnedNanos() < loadBegan));
+                failures.computeIfAbsent(command.f(), name -> new ArrayList<>())
+                        .addAll(failures(command, command.returnedNanos() < loadBegan));
             } else if (command.outcome() != Outcome.OK) {
                 unknown++;
             } else {
@@ -81,10 +90,10 @@ public final class TestCommands {
                                 Descriptions.many(commands.size() - unknown, "command"), unknown);
         return Finding.of(
                 NAME,
-                List.copyOf(firstFailures.values()),
+                failures.values().stream().flatMap(TestCommands::firstOfEachTest).toList(),
                 open,
                 valid,
-                Rule.of(Rule.Kind.DATA, firstFailures.keySet()),
+                Rule.of(Rule.Kind.DATA, failures.keySet()),
                 Map.of());
     }
 
@@ -93,10 +102,18 @@ public final class TestCommands {
                 && String.valueOf(command.error()).startsWith("exit code ");
     }
 
-    private static Evidence failure(Operation command, boolean isBeforeLoad) {
-        List<String> error = String.valueOf(command.error()).lines().toList();
+    private static Stream<Evidence> firstOfEachTest(List<Evidence> failures) {
+        Set<Optional<FailureSite>> seen = new HashSet<>();
+        return failures.stream()
+                .filter(failure -> seen.add(Optional.ofNullable(failure.site())))
+                .limit(MAX_TESTS);
+    }
+
+    /// One for each test that the output names. A script without a test runner is one test, or one for each function in which it fails.
+    private static List<Evidence> failures(Operation command, boolean isBeforeLoad) {
         List<String> lines =
-                error.stream()
+                String.valueOf(command.error())
+                        .lines()
                         .skip(1)
                         .filter(line -> !line.isBlank())
                         .map(line -> line.replace("\t", "    "))
@@ -108,6 +125,31 @@ public final class TestCommands {
                                         .filter(i -> pattern.matcher(lines.get(i)).find()))
                         .findFirst()
                         .orElse(lines.size() - 1);
+        Map<String, Integer> tests = FailedTests.in(lines);
+        if (tests.isEmpty()) {
+            Optional<FailureSite> site =
+                    StackTrace.allIn(lines).reversed().stream()
+                            .findFirst()
+                            .map(trace -> trace.site().frame())
+                            .filter(frame -> !frame.isEmpty())
+                            .map(frame -> site(command, frame));
+            return List.of(failure(command, isBeforeLoad, lines, telling).at(site.orElse(null)));
+        }
+        List<Evidence> failures = new ArrayList<>();
+        tests.forEach((test, line) ->
+                failures.add(
+                        failure(command, isBeforeLoad, lines, failures.isEmpty() ? telling : line)
+                                .at(site(command, test))));
+        return failures;
+    }
+
+    private static FailureSite site(Operation command, String test) {
+        return new FailureSite("", command.f() + " failed", test, "");
+    }
+
+    /// @param telling the index of the line that the sentence quotes
+    private static Evidence failure(
+            Operation command, boolean isBeforeLoad, List<String> lines, int telling) {
         String reason =
                 lines.isEmpty()
                         ? "it printed nothing"
@@ -117,7 +159,7 @@ public final class TestCommands {
                         .formatted(
                                 command.f(),
                                 isBeforeLoad ? " before any fault" : "",
-                                error.getFirst(),
+                                String.valueOf(command.error()).lines().findFirst().orElseThrow(),
                                 reason);
         int skipped = Math.max(0, Math.min(telling - LINES / 2, lines.size() - LINES));
         List<NodeFact> output =

@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.bounds.Bounds;
@@ -142,6 +143,19 @@ final class ApplicationChecksTest {
                     assertThat(piece.operations()).containsExactly(1);
                     assertThat(piece.nodeFacts()).hasSize(3);
                 });
+    }
+
+    @Test
+    void eachFailedTestOfACommandHasItsEvidence() {
+        enter(RunPhase.LOAD);
+        fails("load", "exit code 1\nFAILED a.py::test_mail - no name", 2);
+        fails("load", "exit code 1\nFAILED a.py::test_mail\nFAILED a.py::test_sum - 5 != 10", 1);
+        fails("load", "exit code 1\nTypeError: no rows\n    at count (/app/load.js:3:9)", 1);
+        Verdict.Violated violated = (Verdict.Violated) verdict(TestCommands.NAME);
+        assertThat(violated.evidence())
+                .extracting(piece -> requireNonNull(piece.site()).frame())
+                .containsExactly("a.py::test_mail", "a.py::test_sum", "count (load.js)");
+        assertThat(violated.evidence().get(1).sentence()).endsWith("test_sum - 5 != 10");
     }
 
     @Test

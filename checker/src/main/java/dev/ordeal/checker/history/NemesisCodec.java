@@ -1,6 +1,7 @@
 package dev.ordeal.checker.history;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.NemesisEvent.ClusterFailed;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Converts nemesis events to and from the `f` and `value` of a history's line. Only this class spells their keys.
@@ -39,9 +41,10 @@ public final class NemesisCodec {
     private static final String NODE = "node";
     private static final String VARIANT = "variant";
     private static final String TRIGGER = "trigger";
+    private static final String SITE = "site";
 
-    /// The keys of a `value` that releases up to `d66cbbef` did not write. They only repeat what other keys say in words.
-    @Internal public static final Set<String> NEWER_KEYS = Set.of(VARIANT, TRIGGER);
+    /// The keys of a `value` that releases up to `d66cbbef` did not write. They add nothing to what happened in a run.
+    @Internal public static final Set<String> NEWER_KEYS = Set.of(VARIANT, TRIGGER, SITE);
 
     private NemesisCodec() {}
 
@@ -97,7 +100,7 @@ public final class NemesisCodec {
                 String excuse = fields.text("excuse");
                 yield node.isEmpty() || (exit + reason).isEmpty()
                         ? null
-                        : new NodeFailed(time, node, exit, reason, log, excuse);
+                        : new NodeFailed(time, node, exit, reason, log, excuse, fields.site());
             }
             default -> fault(time, f, fields, nodes);
         };
@@ -186,10 +189,21 @@ public final class NemesisCodec {
                             "missed", it.missed(),
                             "reason", it.reason());
             case ClusterFailed it -> map("sentence", it.sentence());
-            case NodeFailed(var at, var node, var exit, var reason, var log, var excuse) ->
-                    map(NODE, node, "exit", exit, "reason", reason, "log", log, "excuse", excuse);
+            case NodeFailed it -> failure(it);
             case Foreign it -> new LinkedHashMap<>(it.value());
         };
+    }
+
+    private static Map<String, @Nullable Object> failure(NodeFailed failed) {
+        Map<String, @Nullable Object> value = map(NODE, failed.node(), "exit", failed.exit());
+        value.putAll(
+                map("reason", failed.reason(), "log", failed.log(), "excuse", failed.excuse()));
+        if (failed.site() instanceof FailureSite(var service, var error, var frame, var message)) {
+            value.put(
+                    SITE,
+                    map("service", service, "error", error, "frame", frame, MESSAGE, message));
+        }
+        return value;
     }
 
     /// @param more names, each followed by its value
@@ -238,6 +252,18 @@ public final class NemesisCodec {
 
         boolean is(String key) {
             return Boolean.TRUE.equals(value.get(key));
+        }
+
+        @Nullable FailureSite site() {
+            if (!(value.get(SITE) instanceof Map<?, ?> site)) {
+                return null;
+            }
+            UnaryOperator<String> text = key -> site.get(key) instanceof String part ? part : "";
+            return new FailureSite(
+                    text.apply("service"),
+                    text.apply("error"),
+                    text.apply("frame"),
+                    text.apply(MESSAGE));
         }
 
         private List<?> list(String key) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.failure.FailureSite;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -154,13 +155,15 @@ public sealed interface NemesisEvent {
     /// @param reason the line of its log that says why; empty if there is none
     /// @param log lines of its log around that line
     /// @param excuse why this is no finding; empty: it is one
+    /// @param site what failed, and where; null for a broken assertion, and in histories of earlier releases
     record NodeFailed(
             long timeNanos,
             String node,
             String exit,
             String reason,
             List<String> log,
-            String excuse)
+            String excuse,
+            @Nullable FailureSite site)
             implements NemesisEvent {
         private static final String ASSERTION = "broken assertion: ";
         private static final String UNCHECKED = "not checked";
@@ -173,6 +176,17 @@ public sealed interface NemesisEvent {
 
         public NodeFailed {
             log = List.copyOf(log);
+        }
+
+        /// A failure without a site.
+        public NodeFailed(
+                long timeNanos,
+                String node,
+                String exit,
+                String reason,
+                List<String> log,
+                String excuse) {
+            this(timeNanos, node, exit, reason, log, excuse, null);
         }
 
         /// An assertion in the program of a node does not hold.
@@ -194,7 +208,7 @@ public sealed interface NemesisEvent {
         }
 
         public NodeFailed at(long nanos) {
-            return new NodeFailed(nanos, node, exit, reason, log, excuse);
+            return new NodeFailed(nanos, node, exit, reason, log, excuse, site);
         }
 
         /// Whether this is a normal exit of a container.

@@ -3,9 +3,16 @@ package dev.ordeal.workloads.triage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.failure.FailureSite;
+import dev.ordeal.checker.history.HistoryBuilder;
+import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
@@ -14,6 +21,7 @@ import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.regression.RegressionFile;
 import dev.ordeal.workloads.search.guided.ExploredStore;
 import dev.ordeal.workloads.sim.Simulation;
 import java.io.IOException;
@@ -84,17 +92,16 @@ final class BugIdTest {
 
     @Test
     void theDateOfALogLineIsNoPartOfItsBug() {
-        assertThat(BugId.withoutNumbers("7:M 15 Jan 2027 08:01 # Bad file"))
-                .isEqualTo(BugId.withoutNumbers("9:M 01 Feb 2027 23:59 # Bad file"));
-        assertThat(BugId.withoutNumbers("[Fri Jan 15 08:01] May not open"))
+        assertThat(Symptoms.withoutNumbers("7:M 15 Jan 2027 08:01 # Bad file"))
+                .isEqualTo(Symptoms.withoutNumbers("9:M 01 Feb 2027 23:59 # Bad file"));
+        assertThat(Symptoms.withoutNumbers("[Fri Jan 15 08:01] May not open"))
                 .isEqualTo("[N N N N:N] May not open");
     }
 
     @Test
     void unsupportedSystemCallsBeforeACrashAreNoPartOfItsBug() {
         String remark = "; perhaps because of a limit of virtual time: unsupported system call";
-        assertThat(BugId.symptom(BugId.NODES, "gap in the log" + remark))
-                .isEqualTo("gap in the log");
+        assertThat(Symptoms.ofKind("nodes", "gap in the log" + remark)).isEqualTo("gap in the log");
     }
 
     /// Suites list bugs by their id.
@@ -142,6 +149,127 @@ final class BugIdTest {
         assertThat(BugId.allIn(plan(), judgement))
                 .map(BugId::symptom)
                 .containsExactly("panic: page N", "assertion failed", "lost write");
+    }
+
+    @Test
+    void lostDataComesBeforeALineInALogWhichHidesNoLackOfProgress() {
+        Judgement judgement =
+                new Judgement(
+                        List.of(
+                                nodes("", new FailureSite("", "log line", "", "panic: 7")),
+                                violated(REGISTER, "lost write"),
+                                violated("progress", "")));
+
+        assertThat(BugId.allIn(plan(), judgement))
+                .map(BugId::check)
+                .containsExactly(REGISTER, "progress", "nodes");
+        assertThat(judgement.verdict()).isEqualTo(judgement.findings().get(1).verdict());
+    }
+
+    private static Finding nodes(String exit, FailureSite site) {
+        HistoryBuilder history = new HistoryBuilder();
+        history.nemesis(new NodeFailed(1, "n1", exit, "AssertionError", List.of(), "", site));
+        return new Judge()
+                .check(
+                        "nodes",
+                        new RunRecord(history.build(), List.of(), List.of(), Expectations.none()),
+                        Bounds.defaults());
+    }
+
+    private static Violation crashIn(String function, String... faults) {
+        Judgement judgement =
+                new Judgement(
+                        List.of(
+                                nodes(
+                                        "exit code 1",
+                                        new FailureSite("api", "AssertionError", function, ""))));
+        return new Violation(
+                BugId.first(plan(faults), judgement).orElseThrow(), plan(faults), judgement);
+    }
+
+    @Test
+    void aKnownCrashHidesNoneAtAnotherSite() {
+        KnownBugs known = new KnownBugs(List.of(crashIn("first").bug().id()));
+
+        assertThat(known.match(crashIn("first"))).isPresent();
+        assertThat(known.match(crashIn("second"))).isEmpty();
+        assertThat(crashIn("first").bug().title())
+                .isEqualTo("etcd: nodes: api: AssertionError in first, needs no fault");
+    }
+
+    @Test
+    void anIdWithoutASiteMatchesEachSiteAndListsThem() {
+        BugId old =
+                new BugId(
+                        "etcd", "nodes", "a node ended by itself: AssertionError", FaultClass.NONE);
+        KnownBugs known = new KnownBugs(List.of(old.id()));
+
+        for (Violation crash : List.of(crashIn("first"), crashIn("second"))) {
+            assertThat(known.match(crash)).contains(old.toSignature());
+            assertThat(Violation.of(old, crash.plan(), crash.judgement())).contains(crash);
+            known.counted(crash, old.toSignature());
+        }
+
+        assertThat(known.notes())
+                .singleElement()
+                .asString()
+                .contains(old.id(), crashIn("first").bug().id(), crashIn("second").bug().id());
+    }
+
+    private static Violation inShop(String... faults) {
+        Path kept = Path.of("src/test/resources/released/d66cbbef/programs/forgetful.json");
+        return violation(
+                "lost write",
+                RegressionFile.read(kept).plan().withStrikes(plan(faults).plan().strikes()));
+    }
+
+    @Test
+    void aBugThatNeedsACrashNamesTheServiceThatMustFail() {
+        BugId ofDatabase = inShop("kill one:db", "pause one:api").bug();
+
+        assertThat(ofDatabase.title()).endsWith("lost write, needs a crash of db");
+        assertThat(BugId.of(ofDatabase.toSignature())).isEqualTo(ofDatabase);
+        assertThat(inShop("pause one:api").bug()).isEqualTo(inShop("pause one:db").bug());
+        assertThat(new KnownBugs(List.of(ofDatabase.id())).match(inShop("kill one:api"))).isEmpty();
+        assertThat(
+                        new KnownBugs(List.of(inShop("kill one").bug().id()))
+                                .match(inShop("kill one:api")))
+                .isPresent();
+        assertThat(new MilderFaults(inShop("power all").plan(), List.of()).withOneVictim())
+                .map(variant -> Victims.certain(variant, FaultClass.LOST_WRITES))
+                .containsExactlyInAnyOrder(List.of("api"), List.of("db"));
+    }
+
+    @Test
+    void aFindingThatIsNotShrunkIsAKnownBugWhoseFaultAndServiceItsPlanHas() {
+        BugId bug = inShop("kill one:db").bug();
+        KnownBugs known = new KnownBugs(List.of(bug.id()));
+        Violation harsh = inShop("power one:api", "kill one:api", "kill one:db").notShrunk();
+        Violation elsewhere = inShop("power one:db", "kill one:api").notShrunk();
+
+        assertThat(harsh.bug()).isEqualTo(elsewhere.bug());
+        assertThat(harsh.bug().title()).endsWith("lost write, not shrunk");
+        assertThat(BugId.of(harsh.bug().toSignature())).isEqualTo(harsh.bug());
+        assertThat(known.match(harsh)).contains(bug.toSignature());
+        assertThat(known.match(elsewhere)).isEmpty();
+        known.counted(harsh, bug.toSignature());
+        assertThat(known.notes()).singleElement().asString().contains("not shrunk", bug.id());
+
+        SeenBugs seen = new SeenBugs();
+        seen.add(inShop("power one:api").bug(), harsh.bug(), bug.toSignature());
+        assertThat(seen.match(elsewhere)).isEmpty();
+    }
+
+    @Test
+    void anIdThatIsNotShrunkHidesNoShrunkFindingButItsOwnCrash() {
+        Violation loss = violation("stale read", plan("power all"));
+        Violation crash = crashIn("load", "power all");
+        KnownBugs known =
+                new KnownBugs(List.of(loss.bug().notShrunk().id(), crash.bug().notShrunk().id()));
+
+        assertThat(known.match(loss.notShrunk())).isPresent();
+        assertThat(known.match(loss)).isEmpty();
+        assertThat(known.match(crash)).isPresent();
     }
 
     @Test

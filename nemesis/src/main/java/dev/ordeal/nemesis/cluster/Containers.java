@@ -149,7 +149,13 @@ final class Containers {
 
     private static NodeFailed with(NodeFailed exit, String reason, String excuse) {
         return new NodeFailed(
-                exit.timeNanos(), exit.node(), exit.exit(), reason, exit.log(), excuse);
+                exit.timeNanos(),
+                exit.node(),
+                exit.exit(),
+                reason,
+                exit.log(),
+                excuse,
+                exit.site());
     }
 
     /// After the last fault: waits until each restarted node stays up, or keeps exiting. Otherwise the end of the run would hide a crash loop.

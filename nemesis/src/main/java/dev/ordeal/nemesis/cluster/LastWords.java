@@ -29,7 +29,7 @@ final class LastWords {
     private static final String TRACEBACK = "Traceback (";
 
     /// An error counts if it is among so many last entries.
-    private static final int MAX_ENTRIES = 40;
+    static final int MAX_ENTRIES = 40;
 
     /// A line of a log with the stack traces under it.
     ///
@@ -106,7 +106,12 @@ final class LastWords {
         }
         String last = NodeLog.lastLine(lines);
         boolean isOfFirst = first.equals(entries.getLast());
-        return isOfFirst || FAREWELL.matcher(last).find() ? first.words : joined(first, last);
+        return isOfFirst || isFarewell(last) ? first.words : joined(first, last);
+    }
+
+    /// Whether a line only says that the program ends.
+    static boolean isFarewell(String line) {
+        return FAREWELL.matcher(line).find();
     }
 
     private static String joined(Entry first, String last) {

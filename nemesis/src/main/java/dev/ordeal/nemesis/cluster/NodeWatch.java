@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
+import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,18 @@ final class NodeWatch implements AutoCloseable {
             Pattern.compile("AssertionError|[Aa]ssertion .*failed");
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+
+    /// Of the failures that a node logs at about one time, so many are kept; of those that differ only in numbers or traces, fewer.
+    private static final int MAX_PENDING = 20;
+
+    private static final int MAX_ALIKE = 3;
+
+    /// A failure in a log, which is the reason for an end if one follows soon.
+    ///
+    /// @param index of its line in the node's log; negative if it is in another log, or still incomplete
+    /// @param shape the line without its numbers
+    /// @param excuse those that held when it was read
+    private record Pending(String line, int index, String shape, String excuse, long nanos) {}
 
     private final NodeHost host;
     private final ClusterSpec spec;
@@ -173,13 +187,7 @@ final class NodeWatch implements AutoCloseable {
         private final List<String> life = new ArrayList<>();
         private final List<String> remarks = new ArrayList<>();
 
-        /// A failure in the log, which is the reason for an end if one follows soon.
-        private String pending = "";
-
-        /// The excuses that held when it was read.
-        private String pendingExcuse = "";
-
-        private long pendingNanos;
+        private final List<Pending> pending = new ArrayList<>();
         private boolean running;
 
         /// The number of lines since the log was last silent for long, and when the last one was read.
@@ -288,16 +296,16 @@ final class NodeWatch implements AutoCloseable {
             Life now = running ? host.life(node) : Life.DEAD;
             boolean dead = running && !ended && now == Life.DEAD;
             boolean back = running && now == Life.RUNNING && host.cameBack(node);
-            if (!dead && !back && System.nanoTime() - pendingNanos > TO_END_NANOS) {
-                report();
+            if (!dead && !back) {
+                report(failure -> System.nanoTime() - failure.nanos > TO_END_NANOS);
             }
             host.fetchLog(node, dead || back || wholeLog);
             read(dead);
             host.companionLogs(node).forEach(this::readCompanionLog);
             asserted.readNew();
             if (back && !ended) {
-                tell(CAME_BACK, pending);
-                pending = "";
+                String reason = pending.isEmpty() ? "" : pending.getFirst().line;
+                tellEnd(CAME_BACK, reason, isAllowed(CAME_BACK, reason));
             }
             ended &= !back;
             if (!dead) {
@@ -306,10 +314,8 @@ final class NodeWatch implements AutoCloseable {
             String exit = host.exit(node);
             ended = true;
             endedWithFailure = !pending.isEmpty();
-            if (exit.isEmpty() || !pendingExcuse.equals(currentExcuse())) {
-                report(); // What explains the end does not explain this earlier failure.
-            }
-            pending = "";
+            // What explains the end does not explain an earlier failure.
+            report(failure -> exit.isEmpty() || !failure.excuse.equals(currentExcuse()));
             if (life.isEmpty() && SIGNALLED.contains(exit)) {
                 excuse(NOT_BEGUN);
             }
@@ -323,7 +329,7 @@ final class NodeWatch implements AutoCloseable {
             String last = NodeLog.reason(life, this::isFailure);
             String reason = new LastWords(life, this::isFailure).reason(recent);
             boolean hasFailed = isFailure(last);
-            tell(exit, reason, isAllowed(exit, last) || (!hasFailed && isAllowed(exit, reason)));
+            tellEnd(exit, reason, isAllowed(exit, last) || (!hasFailed && isAllowed(exit, reason)));
         }
 
         /// @param all whether nothing will be added to the log
@@ -400,7 +406,7 @@ final class NodeWatch implements AutoCloseable {
             }
             assertions.logged(line, reports.matcher);
             invariants.read(node, line, reports.matcher).forEach(reports::broken);
-            noteFailure(line);
+            noteFailure(line, life.size() - 1);
         }
 
         private boolean isFailure(String line) {
@@ -408,14 +414,24 @@ final class NodeWatch implements AutoCloseable {
         }
 
         private void noteFailure(String line) {
+            noteFailure(line, -1);
+        }
+
+        private void noteFailure(String line, int index) {
             if (!isFailure(line) || reports.isAllowed(line)) {
                 return;
             }
-            if (pending.isEmpty() || !pendingExcuse.equals(currentExcuse())) {
-                report();
-                pending = NodeLog.shown(line);
-                pendingExcuse = currentExcuse();
-                pendingNanos = System.nanoTime();
+            report(earlier -> !earlier.excuse.equals(currentExcuse()));
+            String shown = NodeLog.shown(line);
+            String shape = NUMBER.matcher(shown).replaceAll("N");
+            boolean isNew =
+                    pending.isEmpty()
+                            || (!NodeLog.isContinuation(shown)
+                                    && pending.size() < MAX_PENDING
+                                    && pending.stream().filter(it -> it.shape.equals(shape)).count()
+                                            < MAX_ALIKE);
+            if (isNew) {
+                pending.add(new Pending(shown, index, shape, currentExcuse(), System.nanoTime()));
             }
         }
 
@@ -423,32 +439,47 @@ final class NodeWatch implements AutoCloseable {
             return String.join(", ", excuses);
         }
 
-        /// Reports a failure that was not followed by an end.
+        /// Reports the failures that were not followed by an end.
         private synchronized void report() {
-            if (!pending.isEmpty()) {
-                reports.once(
-                        NUMBER.matcher(pending).replaceAll("N"),
-                        failure("", pending, pendingExcuse));
-            }
-            pending = "";
+            report(failure -> true);
         }
 
-        private void tell(String exit, String reason) {
-            tell(exit, reason, isAllowed(exit, reason));
+        private void report(Predicate<Pending> isDue) {
+            for (Pending due : pending.stream().filter(isDue).toList()) {
+                pending.remove(due);
+                FailureSite site = sites().ofLine(due.index, due.line);
+                reports.once(due.shape + site.frame(), failure("", due.line, due.excuse, site));
+            }
         }
 
         private boolean isAllowed(String exit, String reason) {
             return reports.isAllowed(exit) || (!reason.isEmpty() && reports.isAllowed(reason));
         }
 
-        private void tell(String exit, String reason, boolean permitted) {
-            listener.accept(failure(exit, reason, permitted ? "allowed" : currentExcuse()));
+        /// The failures just before an end are its last words, unless they have a trace that leads elsewhere.
+        private void tellEnd(String exit, String reason, boolean permitted) {
+            CrashSites sites = sites();
+            FailureSite site = sites.ofEnd(exit, reason, recent);
+            report(earlier ->
+                    sites.hasTrace(earlier.index)
+                            && !sites.ofLine(earlier.index, earlier.line).equals(site));
+            pending.clear();
+            listener.accept(failure(exit, reason, permitted ? "allowed" : currentExcuse(), site));
         }
 
-        private NodeFailed failure(String exit, String reason, String excuse) {
-            List<String> lines = NodeLog.around(life, reason);
+        private CrashSites sites() {
+            return new CrashSites(life, this::isFailure);
+        }
+
+        private NodeFailed failure(String exit, String reason, String excuse, FailureSite site) {
             return new NodeFailed(
-                    System.nanoTime(), node.name(), exit, withRemarks(reason), lines, excuse);
+                    System.nanoTime(),
+                    node.name(),
+                    exit,
+                    withRemarks(reason),
+                    NodeLog.around(life, reason),
+                    excuse,
+                    site.in(spec.system().services(spec.nodes()).of(node).name()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.process;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -117,6 +118,37 @@ class NodeFailureTest {
         assertThat(failures)
                 .extracting(NodeFailed::sentence)
                 .containsExactly("n2 wrote to its log: 12:00 FATAL no quorum");
+    }
+
+    @Test
+    void twoFailuresAtOneInstantAreBothReported() throws IOException {
+        try (LiveCluster cluster = started(List.of())) {
+            tell(N1, "say", "panic: one [recovered]\n\tpanic: one\npanic: another\n");
+            await(cluster, () -> failures.size() == 2);
+        }
+        assertThat(failures)
+                .extracting(NodeFailed::reason)
+                .containsExactly("panic: one [recovered]", "panic: another");
+    }
+
+    @Test
+    void anEndHidesNoEarlierFailureWithAnotherTrace() throws IOException {
+        try (LiveCluster cluster = started(List.of())) {
+            tell(
+                    N1,
+                    "end",
+                    """
+                    Exception in thread "sync" java.lang.IllegalStateException: gap
+                    \tat store.Log.append(Log.java:7)
+                    Exception in thread "main" java.lang.IllegalStateException: closed
+                    \tat store.Server.run(Server.java:9)
+                    """);
+            await(cluster, () -> failures.size() == 2);
+        }
+        assertThat(failures)
+                .extracting(failure ->
+                        failure.hasEnded() + " " + requireNonNull(failure.site()).frame())
+                .containsExactly("false store.Log.append", "true store.Server.run");
     }
 
     @Test

@@ -8,13 +8,14 @@ import dev.ordeal.results.page.HtmlPage;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The stored form of the identity of a bug.
 ///
 /// @param system the tested system; empty for our own service, and in files of older versions
 /// @param kind the violation in the usual terms, such as `stale read`; empty if it has no name
 /// @param rule the broken rule, such as `election safety`; empty if the check names none
-/// @param shape [the class of fault][#needs] that the smallest run needs; in earlier releases, what happened to the nodes in that run
+/// @param shape [the class of fault][#needs] that the smallest run needs, and [its victims][#victims]; in earlier releases, what happened to the nodes in that run
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Signature(
         @JsonSetter(nulls = Nulls.AS_EMPTY) String system,
@@ -24,10 +25,25 @@ public record Signature(
         List<String> shape) {
     public static final String NEEDS = "needs ";
 
+    /// Stands in place of a class of fault if shrinking ended before that was known.
+    public static final String NOT_SHRUNK = "not shrunk";
+
+    private static final String VICTIM = "of ";
     private static final int ID_LENGTH = 10;
 
     public Signature {
         shape = List.copyOf(shape);
+    }
+
+    /// A signature of this release.
+    public static Signature of(
+            String system, String check, String symptom, String needs, List<String> victims) {
+        return new Signature(
+                system,
+                check,
+                symptom,
+                "",
+                Stream.concat(Stream.of(needs), victims.stream().map(VICTIM::concat)).toList());
     }
 
     /// Ten hexadecimal digits that depend on all components.
@@ -40,7 +56,17 @@ public record Signature(
 
     /// The class of fault in words, such as `needs a crash`; empty in the signatures of earlier releases.
     public Optional<String> needs() {
-        return shape.stream().filter(words -> words.startsWith(NEEDS)).findFirst();
+        return shape.stream()
+                .filter(words -> words.startsWith(NEEDS) || words.equals(NOT_SHRUNK))
+                .findFirst();
+    }
+
+    /// The services that must crash or lose disk writes.
+    public List<String> victims() {
+        return shape.stream()
+                .filter(words -> words.startsWith(VICTIM))
+                .map(words -> words.substring(VICTIM.length()))
+                .toList();
     }
 
     /// The one signature that earlier releases gave to all violations of this check on real nodes.
@@ -57,7 +83,8 @@ public record Signature(
     public String title() {
         return (system.isEmpty() ? "" : system + ": ")
                 + (kind.equals(check) ? check : violation())
-                + needs().map(", "::concat).orElse("");
+                + needs().map(", "::concat).orElse("")
+                + (victims().isEmpty() ? "" : " " + VICTIM + String.join(" and ", victims()));
     }
 
     /// A violation in a few words.

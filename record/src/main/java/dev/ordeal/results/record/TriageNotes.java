@@ -1,12 +1,14 @@
 package dev.ordeal.results.record;
 
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// What a triage knows about the run that confirmed its finding: `triage.json`.
 ///
 /// @param minimal whether the shrinker could leave nothing more out
 /// @param whyNotBranched why the record has no [Inevitability]; empty if it has one
-public record TriageNotes(boolean minimal, String whyNotBranched) {
+/// @param bugId that of the finding; null if no triage gave it one, or an earlier release did
+public record TriageNotes(boolean minimal, String whyNotBranched, @Nullable String bugId) {
     public static final TriageNotes NONE =
             new TriageNotes(
                     false, "only ordeal explore measures it, after it has shrunk a finding");
@@ -15,6 +17,14 @@ public record TriageNotes(boolean minimal, String whyNotBranched) {
 
     public TriageNotes {
         Objects.requireNonNull(whyNotBranched);
+    }
+
+    public TriageNotes(boolean minimal, String whyNotBranched) {
+        this(minimal, whyNotBranched, null);
+    }
+
+    public TriageNotes withBugId(String id) {
+        return new TriageNotes(minimal, whyNotBranched, id);
     }
 
     public void write(RunDirectory run) {

@@ -1,5 +1,6 @@
 package dev.ordeal.results.report;
 
+import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
@@ -70,7 +71,10 @@ record Headlines(ReportedRun run) {
                             first.steps()));
         }
         return new Verdict.Violated(
-                check.equals("test commands") ? sentence : withError(sentence, operations), pieces);
+                CheckRole.ofBuiltIn(check) == CheckRole.TESTS
+                        ? sentence
+                        : withError(sentence, operations),
+                pieces);
     }
 
     private String withError(String sentence, List<Operation> operations) {

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.plan;
 
+import dev.ordeal.checker.CheckRole;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
@@ -112,6 +113,10 @@ public record Scenario(
         return spec.checks().stream()
                 .filter(check -> !rules.ignoredChecks().contains(check))
                 .toList();
+    }
+
+    public CheckRole roleOf(String check) {
+        return CheckRole.of(check, spec.userChecks());
     }
 
     /// The rounds of faults after the first that begin before the load ends.

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.Symptoms;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,12 +15,12 @@ final class MaskedRegression {
     private MaskedRegression() {}
 
     static BugId masked(BugId bug) {
-        return new BugId(bug.system(), bug.check(), masked(bug.symptom()), bug.needs());
+        return bug.withSymptom(masked(bug.symptom()));
     }
 
     /// Crash messages and events have their numbers replaced, also those in a secret.
     static String masked(String text) {
-        return Secrets.KNOWN.withVariants(BugId::withoutNumbers).masked(text);
+        return Secrets.KNOWN.withVariants(Symptoms::withoutNumbers).masked(text);
     }
 
     /// Whether a text is the masked one, with any secrets.

@@ -7,11 +7,13 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.triage.BugId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A finding that is kept to be tested again.
@@ -38,7 +40,15 @@ public record Regression(
                         plan.checks().stream()
                                 .filter(check -> !record.checks().contains(check))
                                 .toList());
-        BugId bug = BugId.first(judged, new Judge().judge(record, Bounds.defaults())).orElse(null);
+        Judgement judgement = new Judge().judge(record, Bounds.defaults());
+        String triagedId = TriageNotes.read(run).bugId();
+        BugId bug =
+                BugId.allIn(judged, judgement).stream()
+                        .flatMap(each -> Stream.of(each, each.notShrunk()))
+                        .filter(each -> each.id().equals(triagedId))
+                        .findFirst()
+                        .or(() -> BugId.first(judged, judgement))
+                        .orElse(null);
         return new Regression(
                 judged,
                 bug,
@@ -61,12 +71,10 @@ public record Regression(
         }
         return expected.isIn(judgement)
                 ? Optional.of(expected)
-                : BugId.allIn(plan, judgement).stream()
-                        .filter(bug ->
-                                bug.check().equals(expected.check())
-                                        && MaskedRegression.matches(
-                                                expected.symptom(), bug.symptom()))
-                        .findFirst();
+                : expected.symptomsIn(judgement)
+                        .filter(symptom -> MaskedRegression.matches(expected.symptom(), symptom))
+                        .findFirst()
+                        .map(expected::withSymptom);
     }
 
     public Regression expecting(BugId bug) {

@@ -111,6 +111,9 @@ public final class RegressionFile {
         if (!json.has(EXPECTS)) {
             return Regression.of(plan(json), null);
         }
+        if (json.get(EXPECTS) instanceof ObjectNode expects) {
+            expects.putIfAbsent("victims", expects.arrayNode());
+        }
         BugId expected = take(json, EXPECTS, new TypeReference<BugId>() {});
         List<String> faults = take(json, FAULTS, new TypeReference<List<String>>() {});
         Roles roles = new Roles(take(json, ROLES, new TypeReference<Map<String, String>>() {}));

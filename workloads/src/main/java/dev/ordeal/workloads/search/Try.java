@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.search;
 
+import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.workloads.execute.Executor;
@@ -8,14 +9,10 @@ import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
-import java.util.List;
 import java.util.Optional;
 
 /// One run of a search.
 public record Try(Scenario plan, Outcome outcome) {
-    /// If only these checks are undecided, the faults have let too few operations through. That hides no violation.
-    private static final List<String> CHECKS_OF_LOAD = List.of("assumptions", "test commands");
-
     /// Runs a plan, and runs it once more if it fails, since the cause may be ours or the machine's.
     ///
     /// @throws IllegalStateException if the simulator fails, which is a bug in Ordeal or in the simulated system
@@ -69,8 +66,8 @@ public record Try(Scenario plan, Outcome outcome) {
                 // Of the checks of a cancelled run, only that of the logs does not need its end.
                 .filter(finding ->
                         wasCancelled()
-                                ? finding.check().equals("nodes")
-                                : !CHECKS_OF_LOAD.contains(finding.check()))
+                                ? plan.roleOf(finding.check()) == CheckRole.NODES
+                                : !plan.roleOf(finding.check()).isAboutLoad())
                 .map(finding -> finding.verdict().sentence())
                 .findFirst();
     }

@@ -53,15 +53,7 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
         List<Evidence> explained = new ArrayList<>();
         for (Evidence piece : evidence) {
             explained.add(
-                    explained.size() < MAX_EVIDENCE
-                            ? new Evidence(
-                                    piece.kind(),
-                                    piece.sentence(),
-                                    piece.operations(),
-                                    facts(piece),
-                                    piece.unknownOutcomes(),
-                                    piece.steps())
-                            : piece);
+                    explained.size() < MAX_EVIDENCE ? piece.withNodeFacts(facts(piece)) : piece);
         }
         Verdict.Violated violated = new Verdict.Violated(sentence, explained);
         return new Finding(finding.check(), violated, finding.rules(), finding.details());

@@ -6,7 +6,7 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,7 +19,9 @@ public enum FaultClass {
     /// A process loses its memory.
     CRASH("a crash"),
     /// A disk loses, refuses or damages what was written.
-    LOST_WRITES("lost disk writes");
+    LOST_WRITES("lost disk writes"),
+    /// No fault has this class. A bug has it if shrinking ended before it was known which faults matter.
+    UNKNOWN("");
 
     private static final Set<Control> LOSING_WRITES =
             Set.of(
@@ -37,11 +39,19 @@ public enum FaultClass {
 
     /// The class of the harshest fault in a plan.
     public static FaultClass of(Scenario plan) {
-        return Stream.concat(
+        return allIn(plan).getLast();
+    }
+
+    /// [#NONE] and the classes of all faults in a plan, the mildest first.
+    static List<FaultClass> allIn(Scenario plan) {
+        return Stream.of(
+                        Stream.of(NONE),
                         plan.plan().strikes().stream().map(strike -> of(strike.fault())),
                         plan.deliveries().stream().map(delivery -> DELAY))
-                .max(Comparator.naturalOrder())
-                .orElse(NONE);
+                .flatMap(classes -> classes)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     static FaultClass of(Fault fault) {
@@ -54,12 +64,16 @@ public enum FaultClass {
         return fault.needs().contains(Control.CHORE) ? NONE : DELAY;
     }
 
+    boolean hasVictims() {
+        return this == CRASH || this == LOST_WRITES;
+    }
+
     public boolean isAtMost(FaultClass other) {
         return compareTo(other) <= 0;
     }
 
     /// Part of the id of a bug, so these words must not change.
     String needed() {
-        return Signature.NEEDS + words;
+        return this == UNKNOWN ? Signature.NOT_SHRUNK : Signature.NEEDS + words;
     }
 }

@@ -1,16 +1,20 @@
 package dev.ordeal.workloads.triage;
 
+import dev.ordeal.checker.Evidence;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.plan.Scenario;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +24,11 @@ public final class KnownBugs {
 
     private final Set<String> ids;
     private final Map<String, Legacy> legacyById = new LinkedHashMap<>();
+
+    /// For an id that is less specific than today's, the bugs that it has matched.
+    private final Map<String, Set<BugId>> coveredById = new LinkedHashMap<>();
+
+    private final Set<String> idsOfUnshrunk = new LinkedHashSet<>();
 
     public KnownBugs(Collection<String> ids) {
         this.ids = new HashSet<>(ids);
@@ -47,6 +56,21 @@ public final class KnownBugs {
         if (ids.isEmpty()) {
             return Optional.empty();
         }
+        Stream<Signature> current =
+                Stream.concat(found.possibleBugs().stream(), found.formerBugs().stream())
+                        .map(BugId::toSignature);
+        return Stream.concat(current, legacySignatures(found))
+                .filter(signature -> ids.contains(signature.id()))
+                .findFirst();
+    }
+
+    private Stream<Signature> legacySignatures(Violation violation) {
+        BugId former =
+                violation
+                        .formerBugs()
+                        .getFirst()
+                        .needing(FaultClass.of(violation.plan()), List.of());
+        Violation found = new Violation(former, violation.plan(), violation.judgement());
         Stream<Signature> stored =
                 legacyById.values().stream()
                         .filter(legacy ->
@@ -55,9 +79,39 @@ public final class KnownBugs {
         Stream<Signature> onlyListed =
                 LegacySignatures.candidates(found)
                         .filter(signature -> !legacyById.containsKey(signature.id()));
-        return Stream.of(Stream.of(found.bug().toSignature()), stored, onlyListed)
-                .flatMap(signatures -> signatures)
-                .filter(signature -> ids.contains(signature.id()))
-                .findFirst();
+        return Stream.concat(stored, onlyListed);
+    }
+
+    /// Remembers for [#notes] that a violation was counted as a known bug.
+    public void counted(Violation found, Signature as) {
+        if (!found.isShrunk() && !as.equals(found.bug().toSignature())) {
+            idsOfUnshrunk.add(as.id());
+        }
+        BugId known = BugId.of(as);
+        boolean isLessSpecific =
+                found.evidence().map(Evidence::site).isPresent()
+                        ? !known.symptom().equals(found.bug().symptom())
+                        : known.victims().isEmpty() && !found.bug().victims().isEmpty();
+        if (isLessSpecific) {
+            coveredById.computeIfAbsent(as.id(), id -> new LinkedHashSet<>()).add(found.bug());
+        }
+    }
+
+    /// Sentences about the matches that may have hidden a new bug.
+    public List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        coveredById.forEach((id, bugs) ->
+                notes.add(
+                        "the id %s does not say where the failure is, so it may hide other bugs. It matched %s"
+                                .formatted(
+                                        id,
+                                        bugs.stream()
+                                                .map(bug -> bug.id() + " (" + bug.title() + ")")
+                                                .collect(Collectors.joining(" and ")))));
+        idsOfUnshrunk.forEach(id ->
+                notes.add(
+                        "a finding that was not shrunk counts as %s, because it has the symptom and the fault of that bug"
+                                .formatted(id)));
+        return notes;
     }
 }

@@ -55,7 +55,7 @@ final class LegacySignatures {
         List<Signature> candidates = new ArrayList<>();
         for (List<String> shape : SHAPES) {
             candidates.add(new Signature(system, check, kind, "", shape));
-            for (String rule : BugId.rules(found.finding())) {
+            for (String rule : Symptoms.rules(found.finding())) {
                 candidates.add(new Signature(system, check, kind, rule, shape));
             }
             distinctiveRule(found)
@@ -92,13 +92,13 @@ final class LegacySignatures {
         // Other symptoms of its runs counted as the same bug. They must not hide a new crash, or
         // a new loss of data.
         if (isOfWholeCheck(signature)
-                || (bug.needs() != FaultClass.LOST_WRITES && !bug.check().equals(BugId.NODES))) {
+                || (bug.needs() != FaultClass.LOST_WRITES && !Symptoms.isOfNodes(bug.check()))) {
             String prefix = bug.check() + ": ";
             stored.violations().stream()
                     .filter(name -> name.startsWith(prefix))
                     .forEach(name ->
                             symptoms.add(
-                                    BugId.symptom(bug.check(), name.substring(prefix.length()))));
+                                    Symptoms.ofKind(bug.check(), name.substring(prefix.length()))));
         }
         return symptoms.contains(bug.symptom())
                 || distinctiveRule(found).filter(symptoms::contains).isPresent();
@@ -106,11 +106,11 @@ final class LegacySignatures {
 
     /// Some releases stored only the rule. All crashes break the same rule, so it identifies none of them.
     private static Optional<String> distinctiveRule(Violation found) {
-        List<String> rules = BugId.rules(found.finding());
+        List<String> rules = Symptoms.rules(found.finding());
         return rules.contains(found.bug().symptom())
                 ? Optional.of(found.bug().symptom())
                 : rules.stream()
                         .findFirst()
-                        .filter(rule -> !found.bug().check().equals(BugId.NODES));
+                        .filter(rule -> !Symptoms.isOfNodes(found.bug().check()));
     }
 }

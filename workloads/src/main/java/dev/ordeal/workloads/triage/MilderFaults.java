@@ -41,6 +41,37 @@ record MilderFaults(Scenario plan, List<Fault> tolerated) {
                 .distinct();
     }
 
+    /// The variants whose harshest strikes hit only one of the services that they may hit now.
+    Stream<Scenario> withOneVictim() {
+        FaultClass harshest = FaultClass.of(plan);
+        List<String> services = Victims.possible(plan, harshest);
+        if (services.size() < 2) {
+            return Stream.empty();
+        }
+        return services.stream()
+                .map(service ->
+                        plan.withStrikes(
+                                plan.plan().strikes().stream()
+                                        .flatMap(strike ->
+                                                FaultClass.of(strike.fault()) == harshest
+                                                        ? aimedAt(service, strike).stream()
+                                                        : Stream.of(strike))
+                                        .toList()));
+    }
+
+    private Optional<Strike> aimedAt(String service, Strike strike) {
+        List<String> victims = Victims.possible(strike, plan);
+        if (!victims.contains(service)) {
+            return Optional.empty();
+        }
+        if (victims.size() == 1) {
+            return Optional.of(strike);
+        }
+        return Optional.of(new AtService(strike.fault(), service))
+                .filter(fault -> fault.canHit(plan.spec().services().nodes()))
+                .map(fault -> withFault(strike.open(), fault, strike.durationNanos()));
+    }
+
     private Scenario without(FaultClass limit) {
         return limitedTo(limit, strike -> Optional.empty());
     }

@@ -78,6 +78,8 @@ final class Shrinker {
     /// How many strikes the plan had when milder faults were last tried.
     private int strikesAtMilderFaults;
 
+    private boolean knowsFaults;
+
     private Scenario best;
     private Outcome outcome;
 
@@ -96,10 +98,12 @@ final class Shrinker {
     /// The smallest plan so far.
     Shrunk result() {
         return new Shrunk(
-                new Violation(bug.shownBy(best), best, outcome.judgement()),
+                new Violation(
+                        BugId.of(best, bug.check(), bug.symptom()), best, outcome.judgement()),
                 outcome,
                 candidates.runs(),
-                candidates.end());
+                candidates.end(),
+                knowsFaults);
     }
 
     void shrink() {
@@ -130,6 +134,7 @@ final class Shrinker {
             retries();
             strikes();
             milderFaults();
+            knowsFaults |= !candidates.over();
             conditions();
             nodes();
             operations();
@@ -212,8 +217,13 @@ final class Shrinker {
                                     milder.stream()
                                             .map(plan -> plan.withSeed(plan.spec().seed() + more)))
                             .toList();
-        } while (take(variants).isPresent());
+        } while (take(variants).isPresent() || takeOneVictim());
         strikesAtMilderFaults = best.plan().strikes().size();
+    }
+
+    private boolean takeOneVictim() {
+        return !Symptoms.isOfNodes(bug.check())
+                && take(new MilderFaults(best, tolerated).withOneVictim());
     }
 
     private void endOfLoad() {

@@ -104,6 +104,12 @@ public final class Triage {
             if (recognized.isPresent()) {
                 return recognized;
             }
+            if (!shrunk.hasFaultClass()) {
+                recognized = recognize(shrunk.violation().notShrunk());
+                if (recognized.isPresent()) {
+                    return recognized;
+                }
+            }
             listener.note(
                     "%s in %s to %s and %s"
                             .formatted(
@@ -126,9 +132,18 @@ public final class Triage {
                                 moment.ifPresent(found -> found.write(run));
                             });
         }
+        // A triage that only confirms is given a plan that was shrunk before.
+        boolean hasFaultClass =
+                maxRuns == 0 || (shrunk != null && shrunk.hasFaultClass() && confirmed.isPresent());
         return confirmed
                 .or(() -> confirm(plan, bug, "", NOT_SHRUNK::write))
-                .map(found -> recognize(found.violation()).orElse(found));
+                .map(found -> identify(hasFaultClass ? found : found.notShrunk()));
+    }
+
+    private Triaged identify(Confirmed found) {
+        RunDirectory run = found.directory();
+        TriageNotes.read(run).withBugId(found.signature().id()).write(run);
+        return recognize(found.violation()).orElse(found);
     }
 
     private Optional<Triaged> recognize(Violation violation) {
@@ -176,7 +191,13 @@ public final class Triage {
         Outcome outcome =
                 mayHaveGivenUp ? Try.of(plan, Executor.of(plan)).outcome() : shrunk.outcome();
         return Violation.of(shrunk.violation().bug(), plan, outcome.judgement())
-                .map(violation -> new Shrunk(violation, outcome, shrunk.runs(), shrunk.end()));
+                .map(violation ->
+                        new Shrunk(
+                                violation,
+                                outcome,
+                                shrunk.runs(),
+                                shrunk.end(),
+                                shrunk.knowsFaults()));
     }
 
     private Optional<Shrunk> shrink(
@@ -202,7 +223,11 @@ public final class Triage {
             candidates.watch(() -> {
                 Shrunk soFar = shrinker.result();
                 listener.progress(soFar.runs(), soFar.scenario());
-                return !deadline.isCancelled() && known.apply(soFar.violation()).isEmpty();
+                // An id of an earlier release matches before the victim of the bug is known.
+                boolean isRecognized =
+                        soFar.violation().bug().victims().size() <= 1
+                                && known.apply(soFar.violation()).isPresent();
+                return !deadline.isCancelled() && !isRecognized;
             });
             shrinker.shrink();
             return Optional.of(shrinker.result());
@@ -254,7 +279,7 @@ public final class Triage {
                     BugId.allIn(plan, judged.judgement()).stream()
                             .filter(other ->
                                     other.check().equals(bug.check())
-                                            && !bug.check().equals(BugId.NODES));
+                                            && !Symptoms.isOfNodes(bug.check()));
             return Stream.concat(Stream.of(bug), renamed)
                     .flatMap(shown -> Violation.of(shown, plan, judged.judgement()).stream())
                     .findFirst()

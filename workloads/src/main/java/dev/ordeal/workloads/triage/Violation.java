@@ -3,17 +3,82 @@ package dev.ordeal.workloads.triage;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
-import dev.ordeal.checker.Verdict;
 import dev.ordeal.workloads.plan.Scenario;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A bug, with a plan whose run has shown it.
 public record Violation(BugId bug, Scenario plan, Judgement judgement) {
-    /// Empty if the run does not have the symptom of this bug.
+    /// A known bug is looked for with up to this number of the services that a plan hits, and with all of them.
+    private static final int MAX_VICTIMS = 2;
+
+    /// Empty if the run does not have the symptom of this bug. A symptom of an earlier release gets the name that it has today.
     public static Optional<Violation> of(BugId bug, Scenario plan, Judgement judgement) {
-        return bug.isIn(judgement)
-                ? Optional.of(new Violation(bug.shownBy(plan), plan, judgement))
-                : Optional.empty();
+        if (!bug.isIn(judgement)) {
+            return Optional.empty();
+        }
+        String symptom =
+                new Violation(bug, plan, judgement)
+                        .evidence()
+                        .map(evidence -> Symptoms.of(bug.check(), evidence))
+                        .orElse(bug.symptom());
+        return Optional.of(new Violation(BugId.of(plan, bug.check(), symptom), plan, judgement));
+    }
+
+    /// The same violation, for a plan that may have harsher faults than its bug needs.
+    public Violation notShrunk() {
+        return new Violation(bug.notShrunk(), plan, judgement);
+    }
+
+    public boolean isShrunk() {
+        return bug.needs() != FaultClass.UNKNOWN;
+    }
+
+    /// The bugs that this may be, the most specific first. One that is not shrunk may be any bug with its symptom whose class of fault and
+    /// victims its plan has. A crash is identified by its site, so it is also the one that was not shrunk earlier.
+    List<BugId> possibleBugs() {
+        if (isShrunk()) {
+            return Symptoms.isOfNodes(bug.check()) ? List.of(bug, bug.notShrunk()) : List.of(bug);
+        }
+        List<BugId> bugs = new ArrayList<>();
+        for (FaultClass needs : FaultClass.allIn(plan).reversed()) {
+            victimSets(Victims.possible(plan, needs))
+                    .forEach(victims -> bugs.add(bug.needing(needs, victims)));
+        }
+        bugs.add(bug);
+        return bugs;
+    }
+
+    private static Stream<List<String>> victimSets(List<String> hit) {
+        List<List<String>> sets = new ArrayList<>(List.of(List.of()));
+        for (String service : hit) {
+            for (List<String> set : List.copyOf(sets)) {
+                if (set.size() < MAX_VICTIMS) {
+                    sets.add(Stream.concat(set.stream(), Stream.of(service)).toList());
+                }
+            }
+        }
+        return Stream.concat(Stream.of(hit), sets.reversed().stream()).distinct();
+    }
+
+    /// The ids that releases up to `d66cbbef` gave to those bugs. They had neither sites nor victims, and one site may have several
+    /// messages.
+    List<BugId> formerBugs() {
+        List<String> symptoms =
+                allEvidence()
+                        .map(evidence -> Symptoms.ofKind(bug.check(), evidence.kind()))
+                        .toList();
+        return possibleBugs().stream()
+                .filter(possible -> possible.needs() != FaultClass.UNKNOWN)
+                .map(possible -> possible.needing(possible.needs(), List.of()))
+                .flatMap(possible ->
+                        symptoms.isEmpty()
+                                ? Stream.of(possible)
+                                : symptoms.stream().map(possible::withSymptom))
+                .distinct()
+                .toList();
     }
 
     /// The sentence about this bug, which need not be the first one of its run.
@@ -29,10 +94,14 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
     }
 
     Optional<Evidence> evidence() {
-        return ((Verdict.Violated) finding().verdict())
-                .evidence().stream()
-                        .filter(evidence ->
-                                BugId.symptom(bug.check(), evidence.kind()).equals(bug.symptom()))
-                        .findFirst();
+        return allEvidence().findFirst();
+    }
+
+    private Stream<Evidence> allEvidence() {
+        return Symptoms.evidence(finding()).stream()
+                .filter(evidence ->
+                        Symptoms.of(bug.check(), evidence).equals(bug.symptom())
+                                || Symptoms.ofKind(bug.check(), evidence.kind())
+                                        .equals(bug.symptom()));
     }
 }

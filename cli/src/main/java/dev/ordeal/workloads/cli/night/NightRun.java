@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.night;
 
+import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
 import java.io.IOException;
@@ -39,6 +40,7 @@ final class NightRun {
                 print(counts);
             }
         }
+        violations.known().notes().forEach(note -> ledger.warn(Printable.line(note)));
         return ledger.progress();
     }
 

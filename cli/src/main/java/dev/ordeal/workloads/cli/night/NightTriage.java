@@ -15,6 +15,7 @@ import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.triage.SeenBugs;
+import dev.ordeal.workloads.triage.SeenBugs.Novelty;
 import dev.ordeal.workloads.triage.Triage;
 import dev.ordeal.workloads.triage.Triaged;
 import dev.ordeal.workloads.triage.Violation;
@@ -52,7 +53,7 @@ final class NightTriage {
         this.results = results;
     }
 
-    /// Reports the bugs of a run, up to the first that is new. The others will show again.
+    /// Reports the bugs of a run.
     ///
     /// @param recorded null if the run has no record
     void report(
@@ -73,37 +74,45 @@ final class NightTriage {
             @Nullable JudgedRun recorded,
             String command)
             throws InterruptedException {
-        List<Long> seeds = List.of(plan.spec().seed());
-        for (BugId suspect : suspects) {
-            Violation violation = new Violation(suspect, plan, judgement);
-            if (!seenBugs.needsTriage(suspect)) {
-                violations.add(
-                        turn.campaign(),
-                        seenBugs.count(suspect),
-                        violation.sentence(),
-                        command,
-                        seeds);
-                continue;
-            }
-            Optional<Triaged> triaged =
-                    Executor.of(plan).isDeterministic()
-                            ? triage(turn, plan).run(plan, suspect)
-                            : Optional.empty();
-            // A violation that does not repeat has still happened.
-            Violation smallest = triaged.map(Triaged::violation).orElse(violation);
-            Optional<Signature> known = violations.known().match(smallest);
-            Signature signature = known.orElse(smallest.bug().toSignature());
-            seenBugs.add(suspect, smallest.bug(), signature);
-            violations.add(turn.campaign(), signature, smallest.sentence(), command, seeds);
-            if (triaged.isPresent()) {
-                keepIfSmaller(signature, triaged.get());
-            } else if (violations.planOf(signature).isEmpty()) {
-                violations.keep(signature, plan, repeats(violation), recorded);
-            }
-            if (known.isEmpty()) {
-                return;
-            }
+        seenBugs.examine(
+                suspects,
+                suspect ->
+                        examine(turn, new Violation(suspect, plan, judgement), recorded, command),
+                (suspect, signature) ->
+                        violations.add(
+                                turn.campaign(),
+                                signature,
+                                new Violation(suspect, plan, judgement).sentence(),
+                                command,
+                                List.of(plan.spec().seed())));
+    }
+
+    /// A violation that does not repeat has still happened. Runs on real nodes are never shrunk, so they keep the class of their plan.
+    private Novelty examine(
+            Turn turn, Violation violation, @Nullable JudgedRun recorded, String command)
+            throws InterruptedException {
+        Scenario plan = violation.plan();
+        boolean isDeterministic = Executor.of(plan).isDeterministic();
+        Optional<Triaged> triaged =
+                isDeterministic ? triage(turn, plan).run(plan, violation.bug()) : Optional.empty();
+        Violation smallest =
+                triaged.map(Triaged::violation)
+                        .orElse(isDeterministic ? violation.notShrunk() : violation);
+        Optional<Signature> known = violations.recognize(smallest);
+        Signature signature = known.orElse(smallest.bug().toSignature());
+        seenBugs.add(violation.bug(), smallest.bug(), signature);
+        violations.add(
+                turn.campaign(),
+                signature,
+                smallest.sentence(),
+                command,
+                List.of(plan.spec().seed()));
+        if (triaged.isPresent()) {
+            keepIfSmaller(signature, triaged.get());
+        } else if (violations.planOf(signature).isEmpty()) {
+            violations.keep(signature, plan, repeats(violation), recorded);
         }
+        return known.isPresent() ? Novelty.KNOWN : Novelty.NEW;
     }
 
     /// Runs the plan of a bug of an earlier night. So small a plan often tests too little, which does not count against the night.
@@ -119,11 +128,13 @@ final class NightTriage {
         turn.count(
                 done.result() == ExitCode.UNDECIDED && isComplete ? ExitCode.VALID : done.result());
         Signature signature = remembered.signature();
-        BugId bug = BugId.of(signature);
-        if (!bug.isIn(judgement)) {
+        Violation again = Violation.of(BugId.of(signature), plan, judgement).orElse(null);
+        if (again == null) {
             report(turn, plan, judgement, null, command);
             return;
         }
+        BugId bug = again.bug();
+        violations.known().counted(again, signature);
         violations.add(turn.campaign(), signature, remembered.sentence(), command, List.of());
         report(turn, plan, judgement, bug.othersIn(plan, judgement), null, command);
         new Triage(results, new Cancellation())
@@ -138,9 +149,12 @@ final class NightTriage {
     /// Stores the plan of a finding, unless its bug already has one that is as small. The story belongs to the plan, so it needs a record.
     void keepIfSmaller(Signature signature, Triaged found) {
         Violation violation = found.violation();
+        // A plan that only looks like a bug must not replace one that shows it.
+        boolean isOnlySimilar =
+                !violation.isShrunk() && !signature.equals(violation.bug().toSignature());
         if (violations
                 .planOf(signature)
-                .filter(stored -> BY_SIZE.compare(stored, violation.plan()) <= 0)
+                .filter(stored -> isOnlySimilar || BY_SIZE.compare(stored, violation.plan()) <= 0)
                 .isPresent()) {
             return;
         }

@@ -37,8 +37,7 @@ record StoredPlans(Violations violations, NightTriage triage, Path results, Prin
         result.finding()
                 .ifPresent(found -> {
                     Violation violation = found.violation();
-                    Signature signature =
-                            violations.known().match(violation).orElse(found.signature());
+                    Signature signature = violations.recognize(violation).orElse(found.signature());
                     violations.add(
                             turn.campaign(),
                             signature,

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.night;
 
+import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
@@ -9,7 +10,6 @@ import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.session.ExitCode;
-import dev.ordeal.workloads.triage.BugId;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The turn of one campaign in a night: its time, its seeds, and what its runs have counted.
 final class Turn {
+    private static final Set<CheckRole> UNCHECKED = Set.of(CheckRole.NODES, CheckRole.USER);
+
     private final Campaign campaign;
     private final Ledger ledger;
     private final SeedOrder seeds;
@@ -103,9 +105,7 @@ final class Turn {
                 judgement.findings().stream()
                         .filter(finding -> finding.verdict() instanceof Verdict.Undecided)
                         .filter(finding -> !DeclaredCheck.hadNothingToCheck(finding))
-                        .filter(finding ->
-                                finding.check().equals(BugId.NODES)
-                                        || plan.spec().userChecks().contains(finding.check()))
+                        .filter(finding -> UNCHECKED.contains(plan.roleOf(finding.check())))
                         .findFirst();
         if (unchecked.isPresent() && doubtedChecks.add(unchecked.get().check())) {
             doubt(command + ": " + unchecked.get().verdict().sentence());

@@ -14,6 +14,7 @@ import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.triage.KnownBugs;
+import dev.ordeal.workloads.triage.Violation;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -49,6 +50,13 @@ final class Violations {
     /// Those that are listed or stored, and those that this night has found so far.
     KnownBugs known() {
         return known;
+    }
+
+    /// The signature by which this violation is known. It counts for [KnownBugs#notes].
+    Optional<Signature> recognize(Violation violation) {
+        Optional<Signature> signature = known.match(violation);
+        signature.ifPresent(match -> known.counted(violation, match));
+        return signature;
     }
 
     List<Sightings> ofTonight() {

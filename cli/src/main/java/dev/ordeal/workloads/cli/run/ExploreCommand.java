@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.cli.run;
 
+import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.workloads.cli.terminal.Choices;
@@ -155,12 +156,12 @@ public final class ExploreCommand extends OrdealCommand {
             return elsewhere.get();
         }
         PrintWriter messages = record.messages();
+        KnownBugs known = new KnownBugs(knownIds);
         SearchSummary summary;
         try (Journal journal = openJournal(space);
                 SearchPrinter printer = new SearchPrinter(record, keepGoing)) {
             Exploration exploration =
-                    new Exploration(
-                            space, journal, record.results(), new KnownBugs(knownIds), printer);
+                    new Exploration(space, journal, record.results(), known, printer);
             messages.println(Program.command(typed(Set.of("--seed"))) + " --seed " + chosen);
             messages.println(
                     "search report: " + SearchPage.file(journalDirectory(space, record.results())));
@@ -173,6 +174,7 @@ public final class ExploreCommand extends OrdealCommand {
             }
         }
         SearchText.print(summary, messages);
+        known.notes().forEach(note -> messages.println("note: " + Printable.line(note)));
         messages.printf(
                 "to resume: %s --seed %s --resume%n",
                 Program.command(typed(Set.of("--seed", "--resume", "--tries"))), chosen);

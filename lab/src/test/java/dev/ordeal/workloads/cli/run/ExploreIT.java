@@ -150,10 +150,9 @@ final class ExploreIT {
         explore(0, options);
         assertThat(out.toString()).contains("VALID: no new violation");
 
-        ExploredStore.in(directory, CORRECT);
-        beforeListening("print('panic: restarted' if values else 'panic: known', flush=True)");
+        beforeListening("print('panic: another', flush=True)");
         explore(1, options);
-        assertThat(out.toString()).containsPattern("\nbug \\w+: .*panic: restarted");
+        assertThat(out.toString()).containsPattern("\nbug \\w+: .*panic: another");
     }
 
     @Test

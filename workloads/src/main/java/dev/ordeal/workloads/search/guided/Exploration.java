@@ -16,6 +16,7 @@ import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.triage.KnownBugs;
 import dev.ordeal.workloads.triage.SeenBugs;
+import dev.ordeal.workloads.triage.SeenBugs.Novelty;
 import dev.ordeal.workloads.triage.Triage;
 import dev.ordeal.workloads.triage.Triaged;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ public final class Exploration {
     private void remember(Discovery earlier) {
         Signature signature = earlier.signature();
         if (signature != null && signature.needs().isPresent()) {
-            seenBugs.add(BugId.of(signature), BugId.of(signature), signature);
+            seenBugs.addEarlier(signature);
         }
     }
 
@@ -198,41 +199,22 @@ public final class Exploration {
         record(result, seen, discoveries);
     }
 
-    /// Triages the bugs of a try up to the first that is new. The others will show again. If all are known and may have masked another, the
-    /// plan runs again without their checks.
+    /// Triages the bugs of a try. If all are known and may have masked another, the plan runs again without their checks.
     ///
     /// @return what the try counts as
     private Observation triageBugs(
             Scenario plan, TryResult result, Duration time, List<Discovery> discoveries)
             throws InterruptedException {
         Observation seen = result.observation();
-        for (BugId suspect : result.bugs()) {
-            if (!seenBugs.needsTriage(suspect)) {
-                listener.seenAgain(seenBugs.count(suspect));
-                continue;
-            }
-            long cpuSeconds = Math.round(ProcessorTime.used().seconds() - earlierCpuSeconds);
-            listener.note(
-                    "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
-                            .formatted(nextIndex, cpuSeconds, seen.sentence()));
-            Triaged found = triage(time).run(plan, suspect).orElse(null);
-            if (found == null) {
-                return seen.doubted("a violation was not repeated in a new process");
-            }
-            seenBugs.add(suspect, found.violation().bug(), found.signature());
-            if (!tally.hasFound(found.signature())) {
-                discoveries.add(Discovery.of(nextIndex, found, cpuSeconds));
-            }
-            if (found instanceof Confirmed confirmed) {
-                page.explain(confirmed);
-                listener.found(confirmed);
-                goesOn = !listener.stopsAtNewBug();
-                return seen;
-            }
-            listener.note("it is the known bug " + found.signature().id());
-            listener.recognized((Triaged.Known) found);
+        Novelty novelty =
+                seenBugs.examine(
+                        result.bugs(),
+                        suspect -> triageBug(plan, suspect, result, time, discoveries),
+                        (suspect, signature) -> listener.seenAgain(signature));
+        if (novelty == Novelty.UNCONFIRMED) {
+            return seen.doubted("a violation was not repeated in a new process");
         }
-        if (result.maskingChecks().isEmpty()) {
+        if (novelty == Novelty.NEW || result.maskingChecks().isEmpty()) {
             return seen;
         }
         Scenario unmasked = plan.ignoring(result.maskingChecks());
@@ -246,6 +228,46 @@ public final class Exploration {
                         && SearchSummary.Doubt.mayHideViolation(rest.cause())
                 ? rest.behindKnownBug()
                 : seen;
+    }
+
+    private Novelty triageBug(
+            Scenario plan,
+            BugId suspect,
+            TryResult result,
+            Duration time,
+            List<Discovery> discoveries)
+            throws InterruptedException {
+        long cpuSeconds = Math.round(ProcessorTime.used().seconds() - earlierCpuSeconds);
+        String what =
+                suspect.equals(result.bugs().getFirst())
+                        ? result.observation().sentence()
+                        : suspect.toSignature().violation();
+        listener.note(
+                "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
+                        .formatted(nextIndex, cpuSeconds, what));
+        Triaged found = triage(time).run(plan, suspect).orElse(null);
+        if (found == null) {
+            return Novelty.UNCONFIRMED;
+        }
+        seenBugs.add(suspect, found.violation().bug(), found.signature());
+        if (!tally.hasFound(found.signature())
+                && discoveries.stream().noneMatch(it -> found.signature().equals(it.signature()))) {
+            discoveries.add(Discovery.of(nextIndex, found, cpuSeconds));
+        }
+        if (found instanceof Confirmed confirmed) {
+            page.explain(confirmed);
+            listener.found(confirmed);
+            goesOn = !listener.stopsAtNewBug();
+            return Novelty.NEW;
+        }
+        known.counted(found.violation(), found.signature());
+        listener.note(
+                "it is the known bug %s%s"
+                        .formatted(
+                                found.signature().id(),
+                                found.violation().isShrunk() ? "" : " (not shrunk)"));
+        listener.recognized((Triaged.Known) found);
+        return Novelty.KNOWN;
     }
 
     /// A cancelled try is repeated only as far as it had come.

@@ -9,7 +9,7 @@ import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.session.ExitCode;
-import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.Symptoms;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,7 +67,7 @@ record Observation(
     }
 
     private static String causeOf(String sentence) {
-        String plain = BugId.withoutNumbers(sentence);
+        String plain = Symptoms.withoutNumbers(sentence);
         return plain.substring(0, Math.min(plain.length(), LONGEST_CAUSE));
     }
 

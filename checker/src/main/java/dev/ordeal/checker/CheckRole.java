@@ -1,0 +1,53 @@
+package dev.ordeal.checker;
+
+import dev.ordeal.checker.api.Internal;
+import java.util.Collection;
+import java.util.List;
+
+/// What a check looks at. Searches and triage decide by this, and not by its name.
+@Internal
+public enum CheckRole {
+    /// Crashes, failures in logs, and the assertions of the nodes.
+    NODES,
+    /// The algorithm inside the nodes. It notices a mistake before clients do.
+    INTERNAL,
+    /// What clients saw. One mistake often violates several of these.
+    HISTORY,
+    /// Whether the system answers after healing.
+    PROGRESS,
+    /// The user's test commands.
+    TESTS,
+    /// A check that the user has declared or programmed.
+    USER,
+    /// Whether the run tested anything.
+    ASSUMPTIONS;
+
+    /// The checks of the role [#INTERNAL], the one that notices a mistake earliest first.
+    public static final List<String> INTERNAL_CHECKS =
+            List.of(Invariants.NAME, NodeChecks.ELECTION, NodeChecks.COMMIT);
+
+    /// The role of a check of a run that has these checks of the user.
+    public static CheckRole of(String check, Collection<String> userChecks) {
+        return userChecks.contains(check) ? USER : ofBuiltIn(check);
+    }
+
+    public static CheckRole ofBuiltIn(String check) {
+        return switch (check) {
+            case NodeFailures.NAME -> NODES;
+            case Progress.NAME, OperationProgress.NAME -> PROGRESS;
+            case TestCommands.NAME -> TESTS;
+            case Assumptions.NAME -> ASSUMPTIONS;
+            default -> INTERNAL_CHECKS.contains(check) ? INTERNAL : HISTORY;
+        };
+    }
+
+    /// Whether each piece of its evidence may be a bug of its own.
+    public boolean isIndependent() {
+        return this == NODES || this == TESTS || this == USER;
+    }
+
+    /// Whether it is undecided only if the faults have let too few operations through.
+    public boolean isAboutLoad() {
+        return this == ASSUMPTIONS || this == TESTS;
+    }
+}

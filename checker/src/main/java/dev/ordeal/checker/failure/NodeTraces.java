@@ -1,0 +1,80 @@
+package dev.ordeal.checker.failure;
+
+import dev.ordeal.checker.failure.Frame.Origin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Reads the stack traces of Node.js.
+final class NodeTraces {
+    private static final Pattern CALL =
+            Pattern.compile(
+                    "\\s+at (?:async )?(?:(.+?) \\()?([^()]+?)(?::\\d+:\\d+)?\\)?(?: \\{)?");
+
+    /// With the code of a failed system call, such as `ENOENT`, which is its real kind.
+    private static final Pattern ERROR =
+            Pattern.compile(
+                    "(?:^|[\\s\\[])(\\w*(?:Error|Exception)|error)(?: \\[\\w+])?(?:: ((?:\\w+ )?(E[A-Z]{3,}\\b)?.*)|$)");
+
+    /// What V8 calls a function without a name.
+    private static final Pattern ANONYMOUS =
+            Pattern.compile(".*<anonymous>|Timeout\\._onTimeout|Immediate\\._onImmediate");
+
+    private static final Pattern RUNTIME =
+            Pattern.compile("node:.*|internal/.*|<anonymous>|native|index \\d+");
+
+    /// A failed comparison prints both values before the calls.
+    private static final int MAX_MESSAGE_LINES = 40;
+
+    private NodeTraces() {}
+
+    static Optional<StackTrace> at(List<String> lines, int firstCall) {
+        List<Frame> frames = new ArrayList<>();
+        int end = firstCall;
+        for (; end < lines.size(); end++) {
+            Matcher call = CALL.matcher(lines.get(end));
+            if (!call.matches()) {
+                break;
+            }
+            frames.add(frame(Objects.requireNonNullElse(call.group(1), ""), call.group(2)));
+        }
+        if (frames.isEmpty()) {
+            return Optional.empty();
+        }
+        end = afterProperties(lines, end);
+        for (int start = firstCall - 1;
+                start >= Math.max(0, firstCall - MAX_MESSAGE_LINES);
+                start--) {
+            Matcher error = ERROR.matcher(lines.get(start));
+            if (error.find()) {
+                String kind = error.group(1) + (error.group(3) == null ? "" : " " + error.group(3));
+                String message = Objects.requireNonNullElse(error.group(2), "");
+                return Optional.of(new StackTrace(start, end, kind, message, frames));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// The properties of an error follow its calls in braces.
+    private static int afterProperties(List<String> lines, int end) {
+        int brace =
+                lines.get(end - 1).endsWith("{")
+                        ? lines.subList(end, lines.size()).indexOf("}")
+                        : -1;
+        return end + brace + 1;
+    }
+
+    private static Frame frame(String function, String path) {
+        String name = function.replaceFirst(" \\[as \\w+]$", "").replaceFirst("^Object\\.", "");
+        if (RUNTIME.matcher(path).matches()) {
+            return new Frame(name.isEmpty() ? path : name, "", Origin.RUNTIME);
+        }
+        return new Frame(
+                ANONYMOUS.matcher(name).matches() ? "" : name,
+                Frame.fileName(path),
+                path.contains("/node_modules/") ? Origin.LIBRARY : Origin.OWN);
+    }
+}
