@@ -1,5 +1,6 @@
 package dev.ordeal;
 
+import java.io.BufferedReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.workloads.cli.Main;
@@ -53,6 +54,23 @@ public final class NewJvm {
             Path directory, Map<String, String> variables, List<String> arguments)
             throws IOException {
         return start(directory, variables, ORDEAL_JAR.toString(), Main.class, arguments);
+    }
+
+    /// Runs a command of a user, and sends it SIGTERM when it has printed a line with this pattern.
+    public static String interrupted(Path directory, List<String> arguments, String pattern)
+            throws IOException, InterruptedException {
+        Process process = start(directory, Map.of(), arguments);
+        StringBuilder printed = new StringBuilder();
+        boolean isInterrupted = false;
+        try (BufferedReader lines = process.inputReader(UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                printed.append(line).append('\n');
+                if (!isInterrupted && line.matches(pattern)) {
+                    isInterrupted = process.toHandle().destroy();
+                }
+            }
+        }
+        return printed + "exit code " + process.waitFor();
     }
 
     /// Waits for the end of a program.

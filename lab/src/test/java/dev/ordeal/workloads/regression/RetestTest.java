@@ -2,6 +2,10 @@ package dev.ordeal.workloads.regression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.UndecidedReason;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.Course;
@@ -11,11 +15,14 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.workloads.execute.Cancellation;
+import dev.ordeal.workloads.execute.Executor;
+import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.FaultClass;
 import dev.ordeal.workloads.workload.Register;
@@ -24,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -158,6 +166,34 @@ final class RetestTest {
                                 .run(new Regression(plan(), null, N1_LEADS, List.of("kill")))
                                 .sentence())
                 .contains("could not tell", "inject kill");
+    }
+
+    @Test
+    void onlyATryThatTestedTheCheckCounts() {
+        RetestTally tally = new RetestTally(Regression.of(plan(), bug("commit")), 6);
+        Outcome valid = Try.of(plan(), Executor.of(plan())).outcome();
+        Finding nothing =
+                Finding.undecided(
+                        "commit",
+                        UndecidedReason.NOTHING_TO_CHECK,
+                        new Verdict.Undecided("no rows"));
+        Outcome untested =
+                Outcome.ofRecord(
+                        plan(),
+                        valid.record(),
+                        new Judgement(List.of(nothing)),
+                        new Cancellation());
+        Stream.of(valid, valid, untested, untested, untested, untested)
+                .forEach(outcome -> tally.count(new Try(plan(), outcome)));
+        assertThat(tally.result(false).sentence())
+                .isEqualTo(
+                        "UNDECIDED: could not tell: only 2 of 6 tries tested the check \"commit\", but a verdict needs 3: no rows");
+
+        tally.count(new Try(plan(), valid));
+        assertThat(tally.result(false).sentence())
+                .isEqualTo(
+                        "VALID: not found again in 7 tries, of which 3 tested the check \"commit\"");
+        assertThat(tally.result(true).answer()).isEqualTo(Retest.Answer.COULD_NOT_TELL);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.NodeId;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,12 @@ public interface FromImages {
     ///
     /// @param notes takes sentences about what takes long
     void prepareImages(Consumer<String> notes);
+
+    /// The services whose images are built from the user's sources, but cannot be built here, so that an earlier build runs.
+    @Internal
+    default List<String> servicesOfEarlierBuilds() {
+        return List.of();
+    }
 
     Container container(NodeId node);
 

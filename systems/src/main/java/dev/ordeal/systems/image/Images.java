@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// Gets images and unpacks them: from the files of `docker save`, otherwise from an engine, otherwise as they were the last time.
@@ -66,6 +67,18 @@ public final class Images {
                 cache.root(key),
                 directory -> UnpackedImage.write(directory, cache, id, mountPoints));
         cache.remember(name(source, mountPoints), key);
+    }
+
+    /// Whether the image is to be built, but neither an engine nor an archive provides it.
+    public boolean isOfEarlierBuild(ImageSource source) throws IOException {
+        if (source.build() == null || Engine.find(cache).isPresent()) {
+            return false;
+        }
+        AtomicBoolean isSaved = new AtomicBoolean();
+        synchronized (PREPARED) {
+            cache.update(() -> isSaved.set(saved(source, note -> {}).isPresent()));
+        }
+        return !isSaved.get();
     }
 
     public UnpackedImage prepared(ImageSource source, List<MountPoint> mountPoints)

@@ -121,7 +121,7 @@ public final class Retest {
                         firstOther.compareAndSet(null, tried);
                     }
                     progress.accept(tally.tries());
-                    return !tally.isStillThere() && !tally.keepsFailing();
+                    return !tally.isStillThere() && !tally.isHopeless();
                 };
         if (tally.missingCheck().isEmpty() && !cancellation.isCancelled()) {
             new Search(plan.spec().cluster(), cancellation)

@@ -1,26 +1,39 @@
 package dev.ordeal.workloads.regression;
 
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.nemesis.system.FromImages;
+import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.regression.Retest.Answer;
 import dev.ordeal.workloads.search.Search;
+import dev.ordeal.workloads.search.Tally;
+import dev.ordeal.workloads.search.Tally.Conclusion;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.triage.BugId;
 import dev.ordeal.workloads.triage.Confirmed;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the tries of a retest, and decides what they prove.
+/// Collects the tries of a retest for a [Tally], and puts its conclusion into words.
 final class RetestTally {
     private final Regression regression;
-    private final long minTries;
+    private final Tally.Thresholds needed;
+    private final List<String> staleServices;
     private final Set<String> injectedFaults = new HashSet<>();
     private int tries;
     private int valid;
+
+    /// The tries that tested the expected check, or all checks if none is expected.
+    private int tested;
+
     private int failuresInARow;
     private String whyNotValid = "";
     private @Nullable String doubt;
@@ -30,7 +43,17 @@ final class RetestTally {
     /// @param minTries if the time ends before this number of tries, they prove nothing
     RetestTally(Regression regression, long minTries) {
         this.regression = regression;
-        this.minTries = minTries;
+        // Many variants of a shrunk plan leave the check nothing to compare.
+        needed =
+                new Tally.Thresholds(minTries, Math.ceilDiv(minTries, 2), 100, OptionalInt.empty());
+        staleServices = staleServices(regression.plan().spec());
+    }
+
+    private static List<String> staleServices(RunSpec spec) {
+        return Systems.named(spec.system()).map(spec.cluster()::running).orElse(null)
+                        instanceof FromImages images
+                ? images.servicesOfEarlierBuilds()
+                : List.of();
     }
 
     void count(Try run) {
@@ -44,6 +67,13 @@ final class RetestTally {
             valid++;
         } else {
             whyNotValid = judgement.verdict().sentence();
+        }
+        BugId bug = regression.expected();
+        if (bug == null
+                ? run.outcome().cut() == null
+                        && !(run.outcome().verdict() instanceof Verdict.Undecided)
+                : run.hasTested(bug.check())) {
+            tested++;
         }
         injectedFaults.addAll(Regression.faultsIn(run.outcome().history()));
     }
@@ -69,8 +99,9 @@ final class RetestTally {
         return expected != null;
     }
 
-    boolean keepsFailing() {
-        return failuresInARow >= Search.MAX_FAILURES;
+    /// Whether further tries would prove nothing.
+    boolean isHopeless() {
+        return failuresInARow >= Search.MAX_FAILURES || !staleServices.isEmpty();
     }
 
     /// The check that found the bug, if it no longer judges the plan.
@@ -81,6 +112,48 @@ final class RetestTally {
     }
 
     Retest.Result result(boolean wasInterrupted) {
+        Conclusion conclusion =
+                new Tally()
+                        .count(ExitCode.VALID, tested)
+                        .count(ExitCode.UNDECIDED, tries - tested)
+                        .note(Conclusion.VIOLATION, expected != null || other != null)
+                        .note(Conclusion.INTERRUPTED, wasInterrupted)
+                        .note(Conclusion.DOUBT, doubt().isPresent())
+                        .note(Conclusion.NOT_EXERCISED, whatWasNotExercised().isPresent())
+                        .conclusion(needed);
+        return switch (conclusion) {
+            case VIOLATION -> violated();
+            case INTERRUPTED -> undecided("interrupted after " + triesInWords());
+            case BROKEN, DOUBT -> undecided(doubt().orElseThrow());
+            case TOO_FEW_TRIES ->
+                    undecided(
+                            "time ran out after %s, but a verdict needs %s: give it a longer budget"
+                                    .formatted(triesInWords(), needed.minTries()));
+            case TOO_FEW_DECIDED ->
+                    undecided(
+                            "only %s of %s tested %s, but a verdict needs %s: %s"
+                                    .formatted(
+                                            tested,
+                                            triesInWords(),
+                                            checkInWords(),
+                                            needed.minDecided(),
+                                            whyNotValid));
+            case NOT_EXERCISED -> undecided(whatWasNotExercised().orElseThrow());
+            case VALID ->
+                    new Retest.Result(
+                            Answer.NOT_FOUND,
+                            tries,
+                            "VALID: not found again in "
+                                    + triesInWords()
+                                    + (tested == tries
+                                            ? ""
+                                            : ", of which %s tested %s"
+                                                    .formatted(tested, checkInWords())),
+                            Optional.empty());
+        };
+    }
+
+    private Retest.Result violated() {
         if (expected != null) {
             String where = tries == 1 ? "the replay" : "try " + tries;
             return new Retest.Result(
@@ -89,46 +162,36 @@ final class RetestTally {
                     "VIOLATED: still there, in " + where + ": " + sentence(expected),
                     Optional.of(expected));
         }
-        if (other != null) {
-            return new Retest.Result(
-                    Answer.OTHER_VIOLATION,
-                    tries,
-                    "VIOLATED: another violation, not the expected one: " + sentence(other),
-                    Optional.of(other));
-        }
-        Optional<String> why =
-                wasInterrupted
-                        ? Optional.of("interrupted after " + triesInWords())
-                        : whyUndecided();
-        return why.isPresent()
-                ? new Retest.Result(
-                        Answer.COULD_NOT_TELL,
-                        tries,
-                        "UNDECIDED: could not tell: " + why.get(),
-                        Optional.empty())
-                : new Retest.Result(
-                        Answer.NOT_FOUND,
-                        tries,
-                        "VALID: not found again in " + triesInWords(),
-                        Optional.empty());
+        Confirmed found = Objects.requireNonNull(other);
+        return new Retest.Result(
+                Answer.OTHER_VIOLATION,
+                tries,
+                "VIOLATED: another violation, not the expected one: " + sentence(found),
+                Optional.of(found));
     }
 
-    private Optional<String> whyUndecided() {
-        if (missingCheck().isPresent()) {
-            return missingCheck()
-                    .map(check ->
-                            "the check \""
-                                    + check
-                                    + "\" found the bug, but it is ignored or no longer exists");
-        }
-        if (doubt != null) {
-            return Optional.of(doubt);
-        }
-        if (tries < minTries) {
+    private Retest.Result undecided(String why) {
+        return new Retest.Result(
+                Answer.COULD_NOT_TELL,
+                tries,
+                "UNDECIDED: could not tell: " + why,
+                Optional.empty());
+    }
+
+    private Optional<String> doubt() {
+        if (!staleServices.isEmpty()) {
             return Optional.of(
-                    "time ran out after %s, but a verdict needs %s: give it a longer budget"
-                            .formatted(triesInWords(), minTries));
+                    "no Docker engine answers, so %s ran as last built, and not from today's sources: start an engine, or save a new image under compose.images"
+                            .formatted(String.join(", ", staleServices)));
         }
+        return missingCheck()
+                .map(
+                        "the check \"%s\" found the bug, but it is ignored or no longer exists"
+                                ::formatted)
+                .or(() -> Optional.ofNullable(doubt));
+    }
+
+    private Optional<String> whatWasNotExercised() {
         List<String> missing =
                 regression.faults().stream()
                         .filter(kind -> !injectedFaults.contains(kind))
@@ -144,6 +207,11 @@ final class RetestTally {
         }
         // Many variants of a shrunk plan have too few operations to be valid on their own.
         return valid == 0 ? Optional.of("no try tested enough: " + whyNotValid) : Optional.empty();
+    }
+
+    private String checkInWords() {
+        BugId bug = regression.expected();
+        return bug == null ? "all checks" : "the check \"" + bug.check() + "\"";
     }
 
     private String triesInWords() {

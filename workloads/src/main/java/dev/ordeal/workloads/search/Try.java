@@ -1,8 +1,9 @@
 package dev.ordeal.workloads.search;
 
 import dev.ordeal.checker.CheckRole;
-import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.declared.DeclaredCheck;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -10,6 +11,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// One run of a search.
 public record Try(Scenario plan, Outcome outcome) {
@@ -60,15 +62,30 @@ public record Try(Scenario plan, Outcome outcome) {
         if (outcome.cut() != null && !wasCancelled()) {
             return Optional.of(outcome.cut().reason());
         }
-        return outcome.judgement().findings().stream()
-                .filter(finding -> finding.verdict() instanceof Verdict.Undecided)
-                .filter(finding -> !DeclaredCheck.hadNothingToCheck(finding))
+        return unanswered(plan, outcome.judgement())
                 // Of the checks of a cancelled run, only that of the logs does not need its end.
                 .filter(finding ->
-                        wasCancelled()
-                                ? plan.roleOf(finding.check()) == CheckRole.NODES
-                                : !plan.roleOf(finding.check()).isAboutLoad())
+                        !wasCancelled() || plan.roleOf(finding.check()) == CheckRole.NODES)
                 .map(finding -> finding.verdict().sentence())
                 .findFirst();
+    }
+
+    /// The checks that got no verdict, and may have missed a violation.
+    public static Stream<Finding> unanswered(Scenario plan, Judgement judgement) {
+        return judgement.findings().stream()
+                .filter(finding ->
+                        finding.undecidedReason()
+                                .filter(UndecidedReason::mayHideViolation)
+                                .isPresent())
+                .filter(finding -> !plan.roleOf(finding.check()).isAboutLoad());
+    }
+
+    /// Whether it ran to its end, and this check came to a verdict.
+    public boolean hasTested(String check) {
+        return outcome.cut() == null
+                && outcome.judgement().findings().stream()
+                        .anyMatch(finding ->
+                                finding.check().equals(check)
+                                        && finding.undecidedReason().isEmpty());
     }
 }

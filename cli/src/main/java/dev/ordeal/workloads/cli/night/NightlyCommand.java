@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.cli.night;
 
-import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -15,6 +14,7 @@ import dev.ordeal.results.report.JUnitReport;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.systems.fetch.Commands;
 import dev.ordeal.workloads.cli.check.Rejudging;
+import dev.ordeal.workloads.cli.terminal.JobSummary;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
@@ -188,10 +188,7 @@ public final class NightlyCommand extends OrdealCommand {
         String summary = Secrets.KNOWN.masked(NightSummary.markdown(night, signatures));
         Path file = Files.writeString(folder.resolve("summary.md"), summary);
         Files.writeString(folder.resolve("junit.xml"), junit(suite, night, signatures));
-        String page = System.getenv("GITHUB_STEP_SUMMARY");
-        if (page != null) {
-            Files.writeString(Path.of(page), summary, CREATE, APPEND);
-        }
+        JobSummary.append(summary);
         List<Seen> all = night.signatures();
         List<Seen> failing = all.stream().filter(suite::failsOn).toList();
         if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {

@@ -7,6 +7,8 @@ import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.workloads.cli.night.Campaign.Kind;
+import dev.ordeal.workloads.search.Tally;
+import dev.ordeal.workloads.search.Tally.Conclusion;
 import dev.ordeal.workloads.session.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -119,35 +122,16 @@ record Nights(Path results) {
     private static ExitCode exitCode(
             Night night, List<Seen> seen, Suite suite, Set<String> warnings) {
         List<ExitCode> codes = new ArrayList<>(List.of(ExitCode.VALID));
-        for (Campaign it : night.campaigns()) {
-            // Some tries of a search are always too harsh to prove anything.
-            boolean weighsItsTries = it.kind().equals(Kind.EXPLORE.key());
-            long allowed = suite.undecidedPercent() * it.runs();
-            if (it.runs() == it.failed()) {
-                codes.add(it.failed() > 0 ? ExitCode.FAILED : ExitCode.UNDECIDED);
-                warnings.add(it.name() + ": nothing was tested");
-            } else if (100 * it.failed() > allowed) {
-                codes.add(ExitCode.FAILED);
-                String failed =
-                        String.format(
-                                Locale.ROOT, "%,d of %,d runs failed", it.failed(), it.runs());
-                warnings.add(it.name() + ": " + failed + ", because their environment is broken");
-            } else if (it.hasDoubts() && suite.undecidedPercent() < 100) {
-                codes.add(ExitCode.UNDECIDED);
-            } else if (100 * it.undecided() > allowed && !weighsItsTries) {
-                codes.add(ExitCode.UNDECIDED);
-                String runs =
-                        String.format(Locale.ROOT, "%,d of %,d runs", it.undecided(), it.runs());
-                String limit = "; the suite allows " + suite.undecidedPercent() + " %";
-                warnings.add(it.name() + ": " + runs + " are undecided" + limit);
-            }
-            // The faults of a simulation are drawn, so nobody asked for them.
-            if (it.kind().equals(Kind.RUN.key()) && !it.neverStruck().isEmpty()) {
-                codes.add(ExitCode.UNDECIDED);
+        for (Campaign campaign : night.campaigns()) {
+            Conclusion conclusion = conclusion(campaign, suite);
+            codes.add(conclusion.exitCode());
+            warning(campaign, conclusion, suite)
+                    .ifPresent(warning -> warnings.add(campaign.name() + ": " + warning));
+            if (lacksFaults(campaign)) {
                 warnings.add(
-                        it.name()
+                        campaign.name()
                                 + ": faults that never took effect: "
-                                + String.join(", ", it.neverStruck()));
+                                + String.join(", ", campaign.neverStruck()));
             }
         }
         if (seen.stream().anyMatch(suite::failsOn)) {
@@ -160,6 +144,53 @@ record Nights(Path results) {
                                 bug.id()
                                         + " fails the job until it is fixed, or listed under known"));
         return ExitCode.worst(codes);
+    }
+
+    /// Without its violations, which the memory of the nights judges.
+    private static Conclusion conclusion(Campaign campaign, Suite suite) {
+        int percent = suite.undecidedPercent();
+        // A search has weighed its undecided tries itself.
+        boolean isSearch = campaign.kind().equals(Kind.EXPLORE.key());
+        return new Tally()
+                .count(ExitCode.VALID, campaign.valid())
+                .count(ExitCode.VIOLATED, campaign.violated())
+                .count(ExitCode.UNDECIDED, campaign.undecided())
+                .count(ExitCode.FAILED, campaign.failed())
+                .note(Conclusion.DOUBT, campaign.hasDoubts() && percent < 100)
+                .note(Conclusion.NOT_EXERCISED, lacksFaults(campaign))
+                .conclusion(
+                        new Tally.Thresholds(
+                                1, 0, isSearch ? 100 : percent, OptionalInt.of(percent)));
+    }
+
+    /// The faults of a simulation are drawn, so nobody asked for them.
+    private static boolean lacksFaults(Campaign campaign) {
+        return campaign.kind().equals(Kind.RUN.key()) && !campaign.neverStruck().isEmpty();
+    }
+
+    /// A doubt got its warning when it arose.
+    private static Optional<String> warning(Campaign campaign, Conclusion conclusion, Suite suite) {
+        if (campaign.runs() == campaign.failed()) {
+            return Optional.of("nothing was tested");
+        }
+        if (conclusion == Conclusion.BROKEN) {
+            return Optional.of(
+                    String.format(
+                            Locale.ROOT,
+                            "%,d of %,d runs failed, because their environment is broken",
+                            campaign.failed(),
+                            campaign.runs()));
+        }
+        if (conclusion == Conclusion.TOO_FEW_DECIDED) {
+            return Optional.of(
+                    String.format(
+                            Locale.ROOT,
+                            "%,d of %,d runs are undecided; the suite allows %d %%",
+                            campaign.undecided(),
+                            campaign.runs(),
+                            suite.undecidedPercent()));
+        }
+        return Optional.empty();
     }
 
     private static String sentence(Night night, List<Seen> seen, ExitCode exitCode) {

@@ -3,12 +3,11 @@ package dev.ordeal.workloads.cli.night;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
-import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Search;
+import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.session.ExitCode;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -102,9 +101,7 @@ final class Turn {
     /// @return whether it did
     boolean doubtIfUnchecked(Scenario plan, Judgement judgement, String command) {
         Optional<Finding> unchecked =
-                judgement.findings().stream()
-                        .filter(finding -> finding.verdict() instanceof Verdict.Undecided)
-                        .filter(finding -> !DeclaredCheck.hadNothingToCheck(finding))
+                Try.unanswered(plan, judgement)
                         .filter(finding -> UNCHECKED.contains(plan.roleOf(finding.check())))
                         .findFirst();
         if (unchecked.isPresent() && doubtedChecks.add(unchecked.get().check())) {

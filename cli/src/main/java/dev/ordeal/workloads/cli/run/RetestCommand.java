@@ -1,6 +1,8 @@
 package dev.ordeal.workloads.cli.run;
 
+import dev.ordeal.checker.history.Printable;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
+import dev.ordeal.workloads.cli.terminal.JobSummary;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
@@ -10,6 +12,7 @@ import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.regression.Regression;
 import dev.ordeal.workloads.regression.Retest;
 import dev.ordeal.workloads.session.ExitCode;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -63,9 +66,10 @@ public final class RetestCommand extends OrdealCommand {
     @Mixin private PluginsOption plugins;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         Map<Path, Regression> findings = findings();
         List<ExitCode> codes = new ArrayList<>();
+        StringBuilder summary = new StringBuilder("### Regression tests\n\n");
         Cancellation cancellation = new Cancellation();
         Interrupt handler = Interrupt.stopping(" the retest", cancellation::cancel, out());
         try (handler) {
@@ -77,8 +81,14 @@ public final class RetestCommand extends OrdealCommand {
                         .ifPresent(found -> out().println("report: " + found.judged().report()));
                 out().println(result.sentence());
                 codes.add(result.exitCode());
+                summary.append(
+                        "- %s: %s\n"
+                                .formatted(
+                                        code(finding.getKey().toString()),
+                                        code(result.sentence())));
             }
         }
+        JobSummary.append(summary.toString());
         if (codes.size() > 1) {
             out().printf(
                             "%s findings: %s violated, %s undecided, %s not found again%n",
@@ -88,6 +98,11 @@ public final class RetestCommand extends OrdealCommand {
                             Collections.frequency(codes, ExitCode.VALID));
         }
         return ExitCode.worst(codes).number();
+    }
+
+    /// A sentence may quote a program, whose output is no Markdown.
+    private static String code(String text) {
+        return "`" + Printable.line(text).replace('`', '\'') + "`";
     }
 
     /// Reads all of them first, so that a mistake shows before the long part.

@@ -7,14 +7,16 @@ import dev.ordeal.results.report.RunSummary.Measured;
 import dev.ordeal.results.site.Run;
 import dev.ordeal.workloads.cli.results.FaultTotals;
 import dev.ordeal.workloads.cli.results.RunTable;
+import dev.ordeal.workloads.search.Tally;
+import dev.ordeal.workloads.search.Tally.Conclusion;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +32,9 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
 
     static final String WHY_NOT = "whyNotRun";
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /// The user has named each seed, so each must be valid.
+    private static final Tally.Thresholds NEEDED = new Tally.Thresholds(1, 1, 0, OptionalInt.of(0));
 
     SeveralResults {
         runs = List.copyOf(runs);
@@ -57,12 +62,12 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
 
     /// Prints the results of a whole search. It is undecided if a kind of fault took effect in none of its runs.
     static ExitCode print(List<SeveralResults> parts, PrintWriter out) {
-        return print(parts, ExitCode.UNDECIDED, out);
+        return print(parts, /* isWhole= */ true, out);
     }
 
     /// Prints the results of one shard. The kinds of faults that never struck there may have struck in another one.
     static ExitCode printShard(SeveralResults part, PrintWriter out) {
-        return print(List.of(part), ExitCode.VALID, out);
+        return print(List.of(part), /* isWhole= */ false, out);
     }
 
     /// What the tested programs, or their logs, were to show, and did in no run.
@@ -82,9 +87,8 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
                 .toList();
     }
 
-    /// @param withoutFault the result if a kind of fault never took effect
-    private static ExitCode print(
-            List<SeveralResults> parts, ExitCode withoutFault, PrintWriter out) {
+    /// @param isWhole whether each kind of fault must have taken effect in these runs
+    private static ExitCode print(List<SeveralResults> parts, boolean isWhole, PrintWriter out) {
         List<Run> runs = parts.stream().flatMap(part -> part.runs.stream()).toList();
         if (!runs.isEmpty()) {
             RunTable.printSearch(runs, out);
@@ -99,21 +103,23 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
                                         + Printable.line(what)));
         Map<ExitCode, Integer> counts = new EnumMap<>(ExitCode.class);
         runs.forEach(run -> counts.merge(code(run), 1, Integer::sum));
-        List<ExitCode> codes = new ArrayList<>(counts.keySet());
+        Tally tally = new Tally().note(Conclusion.VIOLATION, counts.containsKey(ExitCode.VIOLATED));
+        counts.forEach(tally::count);
         long notRun = 0;
         for (SeveralResults part : parts) {
             if (part.rest != null) {
                 long left = part.seeds - part.runs.size();
                 notRun += left;
-                codes.add(part.rest.code);
+                tally.note(Conclusion.INTERRUPTED, part.rest.code == ExitCode.UNDECIDED)
+                        .note(Conclusion.BROKEN, part.rest.code == ExitCode.FAILED);
                 out.println(String.format(Locale.ROOT, "%,d not run: %s", left, part.rest.why));
             }
         }
         String missing = FaultTotals.of(runs).missing();
-        if (!missing.isEmpty()) {
-            codes.add(withoutFault);
-        }
-        ExitCode worst = ExitCode.worst(codes);
+        ExitCode worst =
+                tally.note(Conclusion.NOT_EXERCISED, isWhole && !missing.isEmpty())
+                        .conclusion(NEEDED)
+                        .exitCode();
         String sum =
                 Stream.of(ExitCode.VALID, ExitCode.VIOLATED, ExitCode.UNDECIDED, ExitCode.FAILED)
                         .map(code ->

@@ -65,7 +65,8 @@ final class SeveralRuns implements Search.Listener<Run> {
         } else {
             carryOutElsewhere(seeds, machines);
         }
-        boolean isComplete = runs.size() == seeds.count();
+        // An interrupt shortens the runs that are under way, also the last one.
+        boolean isComplete = runs.size() == seeds.count() && !interrupted;
         return new SeveralResults(seeds.count(), runs, isComplete ? null : rest, List.of());
     }
 

@@ -168,7 +168,8 @@ final class GuidedPlansTest {
                         List.of(new SearchSummary.Doubt(causeOfOneMore, "", 1, "")),
                         List.of(),
                         List.of(),
-                        null)
+                        null,
+                        false)
                 .exitCode();
     }
 

@@ -64,7 +64,7 @@ public final class Exploration {
     private final Listener listener;
     private final GuidedPlans plans;
     private final SearchPageWriter page;
-    private final Tally tally = new Tally();
+    private final SearchCounts counts = new SearchCounts();
     private final SeenBugs seenBugs = new SeenBugs();
     private final Cancellation interrupt = new Cancellation();
     private final double earlierCpuSeconds = ProcessorTime.ofEndedChildren();
@@ -134,7 +134,8 @@ public final class Exploration {
     }
 
     private SearchSummary summary() {
-        return tally.summary(Reach.of(space, plans), plans.bounds(space), known);
+        return counts.summary(
+                Reach.of(space, plans), plans.bounds(space), known, interrupt.isCancelled());
     }
 
     /// The verdict does not depend on the page.
@@ -152,7 +153,7 @@ public final class Exploration {
         CorpusFile.write(file, plans.planner.corpus, space);
     }
 
-    /// Ends the search soon, from any thread. A violation that was found is still recorded.
+    /// Ends the search soon, from any thread. A violation that was found is still recorded; without one, the search is undecided.
     public void interrupt() {
         interrupt.cancel();
     }
@@ -250,7 +251,7 @@ public final class Exploration {
             return Novelty.UNCONFIRMED;
         }
         seenBugs.add(suspect, found.violation().bug(), found.signature());
-        if (!tally.hasFound(found.signature())
+        if (!counts.hasFound(found.signature())
                 && discoveries.stream().noneMatch(it -> found.signature().equals(it.signature()))) {
             discoveries.add(Discovery.of(nextIndex, found, cpuSeconds));
         }
@@ -308,7 +309,7 @@ public final class Exploration {
         if (!isLearned && !SearchSummary.Doubt.mayHideViolation(seen.cause())) {
             return;
         }
-        if (tally.isFirstDoubtLike(seen)) {
+        if (counts.isFirstDoubtLike(seen)) {
             journal.keepPlan(index, plans.plan(index));
         }
 
@@ -329,7 +330,7 @@ public final class Exploration {
         listener.tried(
                 new Progress(
                         plans.tries(),
-                        Duration.ofNanos(tally.virtualNanos()),
+                        Duration.ofNanos(counts.virtualNanos()),
                         plans.behaviours().size(),
                         Duration.ofNanos(System.nanoTime() - lastNewNanos)));
     }
@@ -342,7 +343,7 @@ public final class Exploration {
     }
 
     private void learn(Journal.Line line) {
-        tally.add(
+        counts.add(
                 line,
                 journal.planOf(Objects.requireNonNullElse(line.unlearnedIndex(), plans.tries())));
         if (line.unlearnedIndex() == null) {

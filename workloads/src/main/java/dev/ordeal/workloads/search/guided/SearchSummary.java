@@ -1,12 +1,16 @@
 package dev.ordeal.workloads.search.guided;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.ordeal.workloads.search.Tally;
+import dev.ordeal.workloads.search.Tally.Conclusion;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// The result of a search.
@@ -18,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param discoveries the bugs that are new
 /// @param known the known bugs that showed, which do not make the search violated
 /// @param bounds null in the files of earlier releases
+/// @param interrupted whether a signal ended it, and not its budget
 public record SearchSummary(
         Map<ExitCode, Integer> results,
         long virtualNanos,
@@ -26,10 +31,12 @@ public record SearchSummary(
         List<Doubt> doubts,
         List<Discovery> discoveries,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Discovery> known,
-        @Nullable SearchBounds bounds) {
+        @Nullable SearchBounds bounds,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean interrupted) {
 
-    /// Fewer valid tries are no search.
-    private static final int FEWEST_VALID = 5;
+    /// Fewer than five verdicts are no search. Some tries are always too harsh to get one.
+    private static final Tally.Thresholds NEEDED =
+            new Tally.Thresholds(5, 5, 50, OptionalInt.empty());
 
     /// The tries with one cause, and the file with the plan of the first.
     public record Doubt(String cause, String sentence, int tries, String plan) {
@@ -51,10 +58,18 @@ public record SearchSummary(
     }
 
     public ExitCode exitCode() {
-        if (!discoveries.isEmpty()) {
-            return ExitCode.VIOLATED;
-        }
-        return whyUndecided().isPresent() ? ExitCode.UNDECIDED : ExitCode.VALID;
+        return tally().note(Conclusion.VIOLATION, !discoveries.isEmpty())
+                .conclusion(NEEDED)
+                .exitCode();
+    }
+
+    /// Without its findings.
+    private Tally tally() {
+        Tally tally = new Tally();
+        results.forEach(tally::count);
+        return tally.note(Conclusion.INTERRUPTED, interrupted)
+                .note(Conclusion.DOUBT, whyIncomplete().isPresent())
+                .note(Conclusion.NOT_EXERCISED, whatWasNotExercised().isPresent());
     }
 
     public String sentence() {
@@ -87,28 +102,34 @@ public record SearchSummary(
 
     /// Why the search proves too little, whatever it has found.
     public Optional<String> whyUndecided() {
-        return whyIncomplete().or(this::whyTooLittleWasTested);
+        return switch (tally().conclusion(NEEDED)) {
+            case INTERRUPTED ->
+                    Optional.of(
+                            "interrupted after %s %s: resume the search to get a verdict"
+                                    .formatted(tries(), tries() == 1 ? "try" : "tries"));
+            case BROKEN, DOUBT -> whyIncomplete().or(() -> Optional.of(tooFewVerdicts()));
+            case TOO_FEW_TRIES, TOO_FEW_DECIDED -> Optional.of(tooFewVerdicts());
+            case NOT_EXERCISED -> whatWasNotExercised();
+            case VIOLATION, VALID -> Optional.empty();
+        };
     }
 
-    private Optional<String> whyTooLittleWasTested() {
-        int valid = count(ExitCode.VALID);
-        int decided = valid + count(ExitCode.VIOLATED);
-        if (decided < FEWEST_VALID && decided == tries()) {
-            return Optional.of(
-                    "a verdict needs at least %s tries, but only %s finished: resume the search, or give it a longer --budget"
-                            .formatted(FEWEST_VALID, decided));
+    private String tooFewVerdicts() {
+        if (count(ExitCode.VALID) + count(ExitCode.VIOLATED) == tries()) {
+            return "a verdict needs at least %s tries, but only %s finished: resume the search, or give it a longer --budget"
+                    .formatted(NEEDED.minTries(), tries());
         }
-        if (decided < FEWEST_VALID || 2 * decided < tries()) {
-            return Optional.of(
-                    "only %s of %s tries are valid: %s"
-                            .formatted(
-                                    valid,
-                                    tries(),
-                                    doubts.stream()
-                                            .max(Comparator.comparingInt(Doubt::tries))
-                                            .map(Doubt::sentence)
-                                            .orElse("give it a longer --budget")));
-        }
+        return "only %s of %s tries are valid: %s"
+                .formatted(
+                        count(ExitCode.VALID),
+                        tries(),
+                        doubts.stream()
+                                .max(Comparator.comparingInt(Doubt::tries))
+                                .map(Doubt::sentence)
+                                .orElse("give it a longer --budget"));
+    }
+
+    private Optional<String> whatWasNotExercised() {
         if (!reach.faults().isEmpty() && !reach.faults().containsValue(true)) {
             return Optional.of("no fault took effect");
         }

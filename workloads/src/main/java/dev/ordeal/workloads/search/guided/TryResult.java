@@ -1,8 +1,7 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
-import dev.ordeal.checker.Verdict;
-import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.workloads.execute.Executor;
@@ -46,12 +45,9 @@ record TryResult(
     private static List<String> maskingChecks(Scenario plan, Outcome outcome) {
         boolean isIncomplete =
                 outcome.cut() == null
-                        && outcome.judgement().findings().stream()
-                                .filter(finding ->
-                                        finding.verdict() instanceof Verdict.Undecided
-                                                && !DeclaredCheck.hadNothingToCheck(finding))
-                                .anyMatch(finding ->
-                                        plan.spec().userChecks().contains(finding.check()));
+                        && Try.unanswered(plan, outcome.judgement())
+                                .anyMatch(
+                                        finding -> plan.roleOf(finding.check()) == CheckRole.USER);
         return isIncomplete
                 ? outcome.judgement().violated().stream().map(Finding::check).toList()
                 : List.of();

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// Counts what the tries of a search have shown.
-final class Tally {
+final class SearchCounts {
     private static final int CURVE_POINTS = 20;
 
     private final Map<ExitCode, Integer> results = new EnumMap<>(ExitCode.class);
@@ -67,7 +67,8 @@ final class Tally {
         return discoveries.stream().anyMatch(found -> signature.equals(found.signature()));
     }
 
-    SearchSummary summary(Reach reach, SearchBounds bounds, KnownBugs known) {
+    SearchSummary summary(
+            Reach reach, SearchBounds bounds, KnownBugs known, boolean wasInterrupted) {
         Predicate<Discovery> isKnown =
                 found -> found.signature() != null && known.contains(found.signature().id());
         List<Integer> points =
@@ -83,7 +84,8 @@ final class Tally {
                 List.copyOf(doubts.values()),
                 discoveries.stream().filter(isKnown.negate()).toList(),
                 discoveries.stream().filter(isKnown).toList(),
-                bounds);
+                bounds,
+                wasInterrupted);
     }
 
     long virtualNanos() {

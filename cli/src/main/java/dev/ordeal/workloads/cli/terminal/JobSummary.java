@@ -1,0 +1,22 @@
+package dev.ordeal.workloads.cli.terminal;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
+import dev.ordeal.results.record.Secrets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// The summary page of a job of GitHub Actions.
+public final class JobSummary {
+    private JobSummary() {}
+
+    /// Does nothing outside such a job.
+    public static void append(String markdown) throws IOException {
+        String page = System.getenv("GITHUB_STEP_SUMMARY");
+        if (page != null && !page.isEmpty()) {
+            Files.writeString(Path.of(page), Secrets.KNOWN.masked(markdown), CREATE, APPEND);
+        }
+    }
+}
