@@ -198,6 +198,18 @@ final class BugIdTest {
     }
 
     @Test
+    void aTornFileOfJsonIsOneBugWhereverItIsTorn() {
+        assertThat(
+                        Stream.of(
+                                        "Unterminated string in JSON at position 7",
+                                        "Expected ',' or '}' after property value in JSON at position 9",
+                                        "Unexpected token 'x', \"xx\"... is not valid JSON")
+                                .map(words -> new FailureSite("", "exit code 1", "", "Exit: " + words))
+                                .flatMap(site -> Symptoms.of(nodes("exit code 1", site))))
+                .containsOnly("exit code 1: Exit: invalid JSON");
+    }
+
+    @Test
     void anIdWithoutASiteMatchesEachSiteAndListsThem() {
         BugId old =
                 new BugId(

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.triage;
 
+import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
@@ -25,6 +26,12 @@ public final class Symptoms {
     /// The same crash has other remarks at another time, and none on real processes.
     private static final Pattern SIMULATION_REMARKS =
             Pattern.compile(Pattern.quote(ExitWords.BEFORE_REMARKS) + ".*");
+
+    /// V8 has many messages for JSON that does not parse. Which one a damaged file gives depends on where it was torn.
+    private static final Pattern INVALID_JSON =
+            Pattern.compile(
+                    "\\b(Unexpected|Unterminated|Bad|Expected|No number|Exponent)\\b.*"
+                            + "(JSON at position|is not valid JSON|end of JSON input).*");
 
     private Symptoms() {}
 
@@ -55,9 +62,11 @@ public final class Symptoms {
 
     static String of(String check, Evidence evidence) {
         FailureSite site = evidence.site();
-        return site == null
-                ? ofKind(check, evidence.kind())
-                : site.withMessage(withoutNumbers(site.message())).inWords();
+        if (site == null) {
+            return ofKind(check, evidence.kind());
+        }
+        String message = INVALID_JSON.matcher(site.message()).replaceFirst("invalid JSON");
+        return Printable.line(site.withMessage(withoutNumbers(message)).inWords());
     }
 
     /// A refused compare-and-set only reads, so a wrong refusal is the same anomaly as a stale read. The digits in the name of an anomaly
