@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.triage;
 
+import dev.ordeal.results.night.Signature;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
@@ -79,6 +80,11 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
                                 : symptoms.stream().map(possible::withSymptom))
                 .distinct()
                 .toList();
+    }
+
+    /// The check and the kind of its evidence. For a crash, that is its message and not its site.
+    public String cause() {
+        return Signature.violation(bug.check(), formerBugs().getFirst().symptom());
     }
 
     /// The sentence about this bug, which need not be the first one of its run.

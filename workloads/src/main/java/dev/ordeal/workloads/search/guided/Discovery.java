@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// A bug that a search has found.
 ///
 /// @param index of the try
+/// @param cause the check, and the anomaly or the message of the crash
 /// @param run the directory of its record, with the shrunk `plan.json`; empty if the bug was known
 /// @param cpuSeconds what the command had used on this machine when the try was judged
 /// @param hasPowerFailure whether the shrunk plan has one
@@ -40,7 +41,7 @@ public record Discovery(
         Violation violation = found.violation();
         return new Discovery(
                 index,
-                violation.bug().toSignature().violation(),
+                violation.cause(),
                 found instanceof Confirmed recorded
                         ? headline(violation.sentence(), withoutPower(recorded))
                         : violation.sentence(),
