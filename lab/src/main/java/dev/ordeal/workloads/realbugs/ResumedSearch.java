@@ -93,6 +93,7 @@ final class ResumedSearch {
                                 workload,
                                 "--json",
                                 "--shrink=0s",
+                                "--class-of-plan",
                                 "--seed=" + seed,
                                 "--budget=" + seconds + "s"));
         if (maxTries < Long.MAX_VALUE) {
@@ -105,8 +106,9 @@ final class ResumedSearch {
         tries = summary.path("tries").asInt();
         JsonNode verdicts = summary.path("results");
         undecided = tries - verdicts.path("VALID").asInt() - verdicts.path("VIOLATED").asInt();
-        JsonNode discovery = summary.path("discoveries").path(findings.size());
-        if (discovery.isObject()) {
+        int earlier = findings.size();
+        while (summary.path("discoveries").has(findings.size())) {
+            JsonNode discovery = summary.path("discoveries").get(findings.size());
             Path run = Path.of(discovery.path("run").asText());
             Path plan = new RunDirectory(run).plan();
             int nodes = PlanJson.read(Files.readString(plan)).spec().nodes();
@@ -124,7 +126,7 @@ final class ResumedSearch {
         }
         cpuSeconds += Math.round(ProcessorTime.used().since(began).seconds());
         spent = spent.plusNanos(System.nanoTime() - beganNanos);
-        return discovery.isObject();
+        return findings.size() > earlier;
     }
 
     private Path directory() throws IOException {

@@ -132,7 +132,7 @@ public final class Triage {
                                 moment.ifPresent(found -> found.write(run));
                             });
         }
-        // A triage that only confirms is given a plan that was shrunk before.
+        // A triage that only confirms takes the plan as it is.
         boolean hasFaultClass =
                 maxRuns == 0 || (shrunk != null && shrunk.hasFaultClass() && confirmed.isPresent());
         return confirmed
@@ -152,7 +152,7 @@ public final class Triage {
 
     /// As [#shrink], but empty also if there is no time, or the plan does not repeat exactly, or its first run fails.
     public Optional<Shrunk> shrinkIfPossible(Scenario plan, @Nullable BugId bug) {
-        if (shrinkingTime.isZero() || !Executor.of(plan).isDeterministic()) {
+        if (maxRuns == 0 || shrinkingTime.isZero() || !Executor.of(plan).isDeterministic()) {
             return Optional.empty();
         }
         try {

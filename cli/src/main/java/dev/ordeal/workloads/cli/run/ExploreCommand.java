@@ -64,6 +64,7 @@ public final class ExploreCommand extends OrdealCommand {
                     "--resume",
                     "--keep-going",
                     "--known",
+                    "--class-of-plan",
                     "--shard",
                     "--master");
 
@@ -120,6 +121,10 @@ public final class ExploreCommand extends OrdealCommand {
                     "The ids of known bugs, as printed by explore or nightly. They are listed, but do not stop or fail the search.")
     private List<String> knownIds = List.of();
 
+    /// For `real-bugs`, which has no time to shrink, and must tell a symptom with a power failure from the same without one.
+    @Option(names = "--class-of-plan", hidden = true)
+    private boolean takesClassOfPlan;
+
     @Mixin private SpaceOptions narrowing;
     @Mixin private SystemOptions systemOptions;
     @Mixin private ShardOption shard;
@@ -162,6 +167,9 @@ public final class ExploreCommand extends OrdealCommand {
                 SearchPrinter printer = new SearchPrinter(record, keepGoing)) {
             Exploration exploration =
                     new Exploration(space, journal, record.results(), known, printer);
+            if (takesClassOfPlan) {
+                exploration.withoutShrinking();
+            }
             messages.println(Program.command(typed(Set.of("--seed"))) + " --seed " + chosen);
             messages.println(
                     "search report: " + SearchPage.file(journalDirectory(space, record.results())));

@@ -71,6 +71,7 @@ public final class Exploration {
     private long lastNewNanos = System.nanoTime();
     private int nextIndex;
     private boolean goesOn = true;
+    private boolean shrinks = true;
 
     /// Goes on after the tries that the journal has.
     ///
@@ -104,6 +105,11 @@ public final class Exploration {
         if (signature != null && signature.needs().isPresent()) {
             seenBugs.addEarlier(signature);
         }
+    }
+
+    /// Only confirms findings, and gives each the class of fault of its whole plan, as on real nodes.
+    public void withoutShrinking() {
+        shrinks = false;
     }
 
     /// Searches. Call it once.
@@ -285,7 +291,7 @@ public final class Exploration {
     private Triage triage(Duration time) {
         return new Triage(results, interrupt)
                 .shrinking(
-                        Math.min(MAX_SHRINKING_RUNS, MIN_SHRINKING_RUNS + nextIndex / 8),
+                        shrinks ? Math.min(MAX_SHRINKING_RUNS, MIN_SHRINKING_RUNS + nextIndex / 8) : 0,
                         time.multipliedBy(2).dividedBy(3))
                 .explaining(time.dividedBy(3))
                 .withNodeCounts(plans.planner.nodeCounts())
