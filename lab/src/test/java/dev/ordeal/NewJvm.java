@@ -1,9 +1,9 @@
 package dev.ordeal;
 
-import java.io.BufferedReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.workloads.cli.Main;
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.failure.FailureSite;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -173,6 +174,9 @@ public sealed interface NemesisEvent {
 
         /// The excuse for the successful exit of a one-shot service.
         public static final String COMPLETED = "it is a one-shot service";
+
+        /// The excuse for a line of an application that only has the level FATAL.
+        @Internal public static final String LOG_LEVEL = "it kept running";
 
         public NodeFailed {
             log = List.copyOf(log);

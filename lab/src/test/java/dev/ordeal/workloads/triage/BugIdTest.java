@@ -204,7 +204,8 @@ final class BugIdTest {
                                         "Unterminated string in JSON at position 7",
                                         "Expected ',' or '}' after property value in JSON at position 9",
                                         "Unexpected token 'x', \"xx\"... is not valid JSON")
-                                .map(words -> new FailureSite("", "exit code 1", "", "Exit: " + words))
+                                .map(words ->
+                                        new FailureSite("", "exit code 1", "", "Exit: " + words))
                                 .flatMap(site -> Symptoms.of(nodes("exit code 1", site))))
                 .containsOnly("exit code 1: Exit: invalid JSON");
     }

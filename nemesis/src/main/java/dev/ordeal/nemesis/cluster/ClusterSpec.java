@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 /// @param allowed texts of [LogRules][dev.ordeal.nemesis.system.LogRules]: a failure of a node with one of them is to be expected
 /// @param notes receives sentences for the user, such as what the cluster found left over from an earlier run; called on any thread
 /// @param diskKind of simulated Linux machines; other clusters ignore it
+/// @param failures texts of lines that are failures in this run, beside those of the system
 public record ClusterSpec(
         int nodes,
         Path directory,
@@ -30,7 +31,8 @@ public record ClusterSpec(
         Duration startTimeout,
         List<String> allowed,
         Consumer<String> notes,
-        DiskKind diskKind) {
+        DiskKind diskKind,
+        List<String> failures) {
     public static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     /// The greatest number of numbered nodes.
@@ -43,6 +45,33 @@ public record ClusterSpec(
         }
         directory = directory.toAbsolutePath().normalize();
         allowed = List.copyOf(allowed);
+        failures = List.copyOf(failures);
+    }
+
+    /// A specification without further failures.
+    public ClusterSpec(
+            int nodes,
+            Path directory,
+            TestedSystem system,
+            long seed,
+            boolean clocks,
+            boolean disks,
+            Duration startTimeout,
+            List<String> allowed,
+            Consumer<String> notes,
+            DiskKind diskKind) {
+        this(
+                nodes,
+                directory,
+                system,
+                seed,
+                clocks,
+                disks,
+                startTimeout,
+                allowed,
+                notes,
+                diskKind,
+                List.of());
     }
 
     /// A specification with lenient disks.
@@ -89,7 +118,8 @@ public record ClusterSpec(
                 startTimeout,
                 allowed,
                 notes,
-                diskKind);
+                diskKind,
+                failures);
     }
 
     public ClusterSpec withDisks() {
@@ -103,20 +133,11 @@ public record ClusterSpec(
                 startTimeout,
                 allowed,
                 notes,
-                diskKind);
+                diskKind,
+                failures);
     }
 
     public ClusterSpec withDiskKind(DiskKind kind) {
-        return new ClusterSpec(
-                nodes, directory, system, seed, clocks, disks, startTimeout, allowed, notes, kind);
-    }
-
-    public ClusterSpec withStartTimeout(Duration timeout) {
-        return new ClusterSpec(
-                nodes, directory, system, seed, clocks, disks, timeout, allowed, notes, diskKind);
-    }
-
-    public ClusterSpec allowing(List<String> failures) {
         return new ClusterSpec(
                 nodes,
                 directory,
@@ -125,9 +146,46 @@ public record ClusterSpec(
                 clocks,
                 disks,
                 startTimeout,
-                failures,
+                allowed,
                 notes,
-                diskKind);
+                kind,
+                failures);
+    }
+
+    public ClusterSpec withStartTimeout(Duration timeout) {
+        return new ClusterSpec(
+                nodes, directory, system, seed, clocks, disks, timeout, allowed, notes, diskKind,
+                failures);
+    }
+
+    public ClusterSpec allowing(List<String> texts) {
+        return new ClusterSpec(
+                nodes,
+                directory,
+                system,
+                seed,
+                clocks,
+                disks,
+                startTimeout,
+                texts,
+                notes,
+                diskKind,
+                failures);
+    }
+
+    public ClusterSpec failingOn(List<String> texts) {
+        return new ClusterSpec(
+                nodes,
+                directory,
+                system,
+                seed,
+                clocks,
+                disks,
+                startTimeout,
+                allowed,
+                notes,
+                diskKind,
+                texts);
     }
 
     public ClusterSpec withNotes(Consumer<String> reader) {
@@ -141,7 +199,8 @@ public record ClusterSpec(
                 startTimeout,
                 allowed,
                 reader,
-                diskKind);
+                diskKind,
+                failures);
     }
 
     public Services services() {

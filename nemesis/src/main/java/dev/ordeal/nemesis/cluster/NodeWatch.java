@@ -8,8 +8,11 @@ import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.LogRules;
+import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +27,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Watches the nodes of a cluster: whether they end although nobody was about to [end][Watched#ending()] them, and whether their logs
@@ -63,11 +67,17 @@ final class NodeWatch implements AutoCloseable {
     /// @param index of its line in the node's log; negative if it is in another log, or still incomplete
     /// @param shape the line without its numbers
     /// @param excuse those that held when it was read
-    private record Pending(String line, int index, String shape, String excuse, long nanos) {}
+    /// @param isOnlyLevel whether it is no failure unless an end follows
+    private record Pending(
+            String line, int index, String shape, String excuse, boolean isOnlyLevel, long nanos) {}
 
     private final NodeHost host;
     private final ClusterSpec spec;
     private final List<Pattern> failures;
+
+    /// The failures that count also if the process keeps running.
+    private final List<Pattern> certainFailures;
+
     private final List<Pattern> allowed;
     private final Consumer<NodeFailed> listener;
     final Assertions assertions;
@@ -88,8 +98,13 @@ final class NodeWatch implements AutoCloseable {
             Consumer<String> onFlood) {
         this.spec = spec;
         this.host = host;
-        LogRules rules = spec.system().logRules().and(List.of(), spec.allowed());
+        LogRules rules = spec.system().logRules().and(spec.failures(), spec.allowed());
         this.failures = rules.failures().stream().map(LogRules::pattern).toList();
+        List<String> certain = new ArrayList<>(rules.failures());
+        if (isApplication(spec)) {
+            certain.remove(LogRules.LOG_LEVEL);
+        }
+        this.certainFailures = certain.stream().map(LogRules::pattern).toList();
         this.allowed = rules.allowed().stream().map(LogRules::pattern).toList();
         this.listener = listener;
         this.assertions = new Assertions(rules);
@@ -97,6 +112,16 @@ final class NodeWatch implements AutoCloseable {
         this.onFlood = onFlood;
         this.ofClients =
                 new AssertionFiles(spec.directory(), assertions, reports(Services.CLIENTS));
+    }
+
+    /// As opposed to a replicated store.
+    private static boolean isApplication(ClusterSpec spec) {
+        TestedSystem system = spec.system();
+        boolean hasOwnLoad =
+                Stream.of(OwnLoad.OPERATIONS, OwnLoad.TESTS)
+                        .anyMatch(load -> system.ownLoad(load).isPresent());
+        return !(system instanceof Leadership)
+                && (system.services(spec.nodes()).all().size() > 1 || hasOwnLoad);
     }
 
     FailureReports reports(String source) {
@@ -424,14 +449,26 @@ final class NodeWatch implements AutoCloseable {
             report(earlier -> !earlier.excuse.equals(currentExcuse()));
             String shown = NodeLog.shown(line);
             String shape = NUMBER.matcher(shown).replaceAll("N");
+            boolean isOnlyLevel =
+                    !reports.matcher.findsAny(certainFailures, line, /* inDoubt= */ true);
+            // Mere levels must not crowd out a failure.
+            List<Pending> earlier =
+                    pending.stream().filter(it -> it.isOnlyLevel == isOnlyLevel).toList();
             boolean isNew =
-                    pending.isEmpty()
+                    earlier.isEmpty()
                             || (!NodeLog.isContinuation(shown)
-                                    && pending.size() < MAX_PENDING
-                                    && pending.stream().filter(it -> it.shape.equals(shape)).count()
+                                    && earlier.size() < MAX_PENDING
+                                    && earlier.stream().filter(it -> it.shape.equals(shape)).count()
                                             < MAX_ALIKE);
             if (isNew) {
-                pending.add(new Pending(shown, index, shape, currentExcuse(), System.nanoTime()));
+                pending.add(
+                        new Pending(
+                                shown,
+                                index,
+                                shape,
+                                currentExcuse(),
+                                isOnlyLevel,
+                                System.nanoTime()));
             }
         }
 
@@ -448,7 +485,9 @@ final class NodeWatch implements AutoCloseable {
             for (Pending due : pending.stream().filter(isDue).toList()) {
                 pending.remove(due);
                 FailureSite site = sites().ofLine(due.index, due.line);
-                reports.once(due.shape + site.frame(), failure("", due.line, due.excuse, site));
+                String excuse =
+                        due.isOnlyLevel && due.excuse.isEmpty() ? NodeFailed.LOG_LEVEL : due.excuse;
+                reports.once(due.shape + site.frame(), failure("", due.line, excuse, site));
             }
         }
 

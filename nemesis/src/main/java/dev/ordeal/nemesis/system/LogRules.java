@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.system;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ordeal.checker.api.Internal;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -20,15 +21,19 @@ public record LogRules(List<String> failures, List<String> allowed, List<String>
     private static final String ADVICE =
             "\\b(?:may|might|can|could|would|if|in case|avoid|prevent|risk) (?!not? )[a-z ]{0,24}(?:java\\.lang\\.)?";
 
-    /// What runtimes and libraries write when a program fails: Go, Rust, Java, C. PostgreSQL, whose levels are followed by two spaces, ends
-    /// only a connection with FATAL, and itself with PANIC.
+    /// The level FATAL, except that of PostgreSQL, which is followed by two spaces and ends only a connection. Applications also quote it from
+    /// their databases, so there it is a failure only if the process ends.
+    @Internal public static final String LOG_LEVEL = "/\\bFATAL\\b(?!:  )/";
+
+    /// What runtimes and libraries write when a program fails: Go, Rust, Java, C, PostgreSQL.
     public static final LogRules USUAL =
             new LogRules(
                     List.of(
                             "panic:",
                             "fatal error:",
                             "panicked at",
-                            "/\\bFATAL\\b(?!:  )|\\bPANIC:  /",
+                            LOG_LEVEL,
+                            "/\\bPANIC:  /",
                             "Exception in thread",
                             "/(?i)\\b(?=" + NO_MEMORY + ")(?<!" + ADVICE + ")/",
                             "AddressSanitizer"),

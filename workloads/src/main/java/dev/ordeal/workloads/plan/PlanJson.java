@@ -79,7 +79,7 @@ public final class PlanJson {
 
     /// The rules that a plan has only if they differ from the default.
     private static final List<String> OPTIONAL_RULES =
-            List.of("settle", "isImpatient", "date", "hasLegacyReads");
+            List.of("settle", "isImpatient", "date", "hasLegacyReads", "keptLogLines");
 
     /// The settings of nodes that came with version 4.
     private static final List<String> ADDED = List.of("maxSessions", "segmentBytes");

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 /// @param date the day on which a run in virtual time starts
 /// @param hasLegacyReads whether the user's checks read as in plans before version 7: only after the pause of `settle`, without lookups
 /// that such a plan did not have, and with only the last round in the history
+/// @param keptLogLines patterns of [LogRules] for lines that are failures although they only have the level FATAL, because a kept finding
+/// expects them
 public record RunRules(
         List<String> ignoredChecks,
         List<String> allowedFailures,
@@ -27,7 +29,8 @@ public record RunRules(
         Duration settle,
         boolean isImpatient,
         LocalDate date,
-        boolean hasLegacyReads) {
+        boolean hasLegacyReads,
+        List<String> keptLogLines) {
     public static final RunRules DEFAULT =
             new RunRules(List.of(), List.of(), ClusterSpec.START_TIMEOUT);
 
@@ -35,6 +38,7 @@ public record RunRules(
     public RunRules {
         ignoredChecks = List.copyOf(ignoredChecks);
         allowedFailures = new LogRules(List.of(), allowedFailures).allowed();
+        keptLogLines = new LogRules(keptLogLines, List.of()).failures();
     }
 
     public RunRules(
@@ -46,7 +50,8 @@ public record RunRules(
                 Duration.ZERO,
                 false,
                 World.DEFAULT_DATE,
-                false);
+                false,
+                List.of());
     }
 
     /// Adds checks to the ignored ones.
@@ -58,7 +63,8 @@ public record RunRules(
                 settle,
                 isImpatient,
                 date,
-                hasLegacyReads);
+                hasLegacyReads,
+                keptLogLines);
     }
 
     /// Adds failures to the allowed ones.
@@ -70,12 +76,32 @@ public record RunRules(
                 settle,
                 isImpatient,
                 date,
-                hasLegacyReads);
+                hasLegacyReads,
+                keptLogLines);
+    }
+
+    public RunRules keepingLogLine(String pattern) {
+        return new RunRules(
+                ignoredChecks,
+                allowedFailures,
+                startTimeout,
+                settle,
+                isImpatient,
+                date,
+                hasLegacyReads,
+                union(keptLogLines, List.of(pattern)));
     }
 
     public RunRules withStartTimeout(Duration timeout) {
         return new RunRules(
-                ignoredChecks, allowedFailures, timeout, settle, isImpatient, date, hasLegacyReads);
+                ignoredChecks,
+                allowedFailures,
+                timeout,
+                settle,
+                isImpatient,
+                date,
+                hasLegacyReads,
+                keptLogLines);
     }
 
     public RunRules withSettle(Duration pause) {
@@ -86,7 +112,8 @@ public record RunRules(
                 pause,
                 isImpatient,
                 date,
-                hasLegacyReads);
+                hasLegacyReads,
+                keptLogLines);
     }
 
     /// The same rules with the date that the description of the system has today.
@@ -104,7 +131,8 @@ public record RunRules(
                 settle,
                 isImpatient,
                 described,
-                hasLegacyReads);
+                hasLegacyReads,
+                keptLogLines);
     }
 
     RunRules withImpatience(boolean impatient) {
@@ -115,7 +143,8 @@ public record RunRules(
                 settle,
                 impatient,
                 date,
-                hasLegacyReads);
+                hasLegacyReads,
+                keptLogLines);
     }
 
     private static List<String> union(List<String> first, List<String> second) {

@@ -6,6 +6,8 @@ import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
+import dev.ordeal.nemesis.system.LogRules;
+import dev.ordeal.results.record.LegacyText;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.workloads.plan.Scenario;
@@ -24,6 +26,15 @@ public record Regression(
         Scenario plan, @Nullable BugId expected, Roles roles, List<String> faults) {
     public Regression {
         faults = List.copyOf(faults);
+        // Earlier releases took any line with the level FATAL for a failure.
+        Optional<String> line =
+                Optional.ofNullable(expected)
+                        .map(BugId::symptom)
+                        .filter(LogRules.pattern(LogRules.LOG_LEVEL).asPredicate())
+                        .flatMap(LegacyText::loggedLine);
+        if (line.isPresent()) {
+            plan = plan.withRules(plan.rules().keepingLogLine("/" + line.get() + "/"));
+        }
     }
 
     /// A finding of which there is no record.

@@ -11,12 +11,14 @@ import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.HtmlReport;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.Reports;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +95,11 @@ public record JudgedRun(
                     notes.add(note);
                     text.append("Note: ").append(note).append('\n');
                 });
+        logLevelNote(run.history())
+                .ifPresent(note -> {
+                    notes.add(note);
+                    text.append("Note: ").append(note).append('\n');
+                });
         if (!facts.ofSearch()) {
             directory
                     .expected()
@@ -148,6 +156,17 @@ public record JudgedRun(
                 expectations,
                 reader.state(),
                 UserChecks.of(directory));
+    }
+
+    private static Optional<String> logLevelNote(History history) {
+        return history.nemesis(NodeFailed.class)
+                .filter(failed -> failed.excuse().equals(NodeFailed.LOG_LEVEL))
+                .findFirst()
+                .map(failed ->
+                        "%s logged FATAL and kept running, which is no crash: %s"
+                                .formatted(
+                                        failed.node(),
+                                        Secrets.KNOWN.masked(Printable.line(failed.reason()))));
     }
 
     /// Judges a history from any source with one check.

@@ -65,7 +65,8 @@ public final class LiveClusters {
                 new ClusterSpec(spec.nodes(), directory, system(scenario), spec.seed())
                         .withDiskKind(scenario.disk())
                         .withStartTimeout(scenario.rules().startTimeout())
-                        .allowing(scenario.rules().allowedFailures());
+                        .allowing(scenario.rules().allowedFailures())
+                        .failingOn(scenario.rules().keptLogLines());
         if (scenario.plan().needs(Control.CLOCK)) {
             wanted = wanted.withClocks();
         }

@@ -1,12 +1,12 @@
 package dev.ordeal.workloads.triage;
 
-import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.failure.FailureSite;
+import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.cluster.ExitWords;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,9 +1,9 @@
 package dev.ordeal.workloads.triage;
 
-import dev.ordeal.results.night.Signature;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.results.night.Signature;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
 import java.util.List;

@@ -291,7 +291,9 @@ public final class Exploration {
     private Triage triage(Duration time) {
         return new Triage(results, interrupt)
                 .shrinking(
-                        shrinks ? Math.min(MAX_SHRINKING_RUNS, MIN_SHRINKING_RUNS + nextIndex / 8) : 0,
+                        shrinks
+                                ? Math.min(MAX_SHRINKING_RUNS, MIN_SHRINKING_RUNS + nextIndex / 8)
+                                : 0,
                         time.multipliedBy(2).dividedBy(3))
                 .explaining(time.dividedBy(3))
                 .withNodeCounts(plans.planner.nodeCounts())
