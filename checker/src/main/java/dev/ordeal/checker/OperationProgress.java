@@ -1,5 +1,6 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
@@ -108,9 +109,10 @@ final class OperationProgress {
             List<Operation> last = tried.subList(Math.max(0, tried.size() - SHOWN), tried.size());
             violated.add(
                     new Evidence(
-                            "",
-                            sentence + afterWaiting(tried.getLast().invokedNanos()),
-                            last.stream().map(Operation::index).toList()));
+                                    "",
+                                    sentence + afterWaiting(tried.getLast().invokedNanos()),
+                                    last.stream().map(Operation::index).toList())
+                            .at(site(tried.getFirst().f())));
         } else {
             open.add(sentence);
         }
@@ -121,10 +123,11 @@ final class OperationProgress {
         if (probe.error() != null) {
             violated.add(
                     new Evidence(
-                            "",
-                            sentence(what, probe.attempts(), probe.error())
-                                    + afterWaiting(probe.timeNanos()),
-                            firstFailures(probe)));
+                                    "",
+                                    sentence(what, probe.attempts(), probe.error())
+                                            + afterWaiting(probe.timeNanos()),
+                                    firstFailures(probe))
+                            .at(site(probe.operation())));
         } else if (probe.attempts() > 1) {
             recoveries.put(probe.timeNanos() - healedNanos, what);
         }
@@ -143,6 +146,10 @@ final class OperationProgress {
             }
         }
         return failures.stream().limit(SHOWN).toList();
+    }
+
+    private static FailureSite site(String operation) {
+        return new FailureSite("", operation + " gets no answer", "", "");
     }
 
     private static String sentence(String what, int attempts, String error) {
@@ -179,9 +186,10 @@ final class OperationProgress {
         explained.set(
                 0,
                 new Evidence(
-                        first.kind(),
-                        first.sentence() + ". " + vanishedClient(fault.get()),
-                        first.operations()));
+                                first.kind(),
+                                first.sentence() + ". " + vanishedClient(fault.get()),
+                                first.operations())
+                        .at(first.site()));
         return explained;
     }
 

@@ -86,7 +86,12 @@ public record BugId(
     }
 
     private static Stream<BugId> in(Scenario plan, Finding finding) {
-        return Symptoms.of(finding).map(symptom -> of(plan, finding.check(), symptom));
+        // If several operations hang, it is chance which of them was tried first.
+        Stream<String> symptoms =
+                plan.roleOf(finding.check()) == CheckRole.PROGRESS
+                        ? Symptoms.of(finding).sorted()
+                        : Symptoms.of(finding);
+        return symptoms.map(symptom -> of(plan, finding.check(), symptom));
     }
 
     /// A symptom that this plan has shown. The site of a crash already says where it is, so it gets no victims.
