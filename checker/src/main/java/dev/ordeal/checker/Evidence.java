@@ -1,9 +1,9 @@
 package dev.ordeal.checker;
 
-import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.UnknownOutcome;
@@ -28,7 +28,8 @@ public record Evidence(
         @JsonProperty("nodes") List<NodeFact> nodeFacts,
         List<UnknownOutcome> unknownOutcomes,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> steps,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET) @Nullable FailureSite site) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
+                @Nullable FailureSite site) {
     public Evidence {
         sentence = Printable.line(sentence);
         operations = List.copyOf(operations);
