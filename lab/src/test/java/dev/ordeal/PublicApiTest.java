@@ -255,6 +255,14 @@ final class PublicApiTest {
         }
     }
 
+    /// JDK 21 leaves out the word `sealed`.
+    private static String declaration(Class<?> type) {
+        String text = type.toGenericString();
+        return type.isSealed()
+                ? text.replaceFirst("(sealed )?(interface|class) ", "sealed $2 ")
+                : text;
+    }
+
     /// The types beside one, nested ones too.
     private static List<Class<?>> types(Class<?> one) throws Exception {
         URI place = one.getProtectionDomain().getCodeSource().getLocation().toURI();
@@ -310,7 +318,7 @@ final class PublicApiTest {
 
     private static void describe(Class<?> type, SortedSet<String> lines) {
         lines.add(
-                type.toGenericString()
+                declaration(type)
                         + interfaces(type)
                                 .filter(it -> isPublic(it) && isPromised(it))
                                 .map(Class::getName)
