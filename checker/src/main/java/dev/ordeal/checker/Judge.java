@@ -107,7 +107,10 @@ public final class Judge {
                         .findFirst()
                         .or(() -> checks.named(name));
         if (check.isEmpty()) {
-            return Finding.undecided(name, "there is no check named \"" + name + "\"");
+            return Finding.undecided(
+                    name,
+                    UndecidedReason.NOT_RUN,
+                    new Verdict.Undecided("there is no check named \"" + name + "\""));
         }
         try {
             return check.get().check(run, bounds);

@@ -17,6 +17,9 @@ public enum UndecidedReason {
     /// A check program crashed, took too long, or could not be started.
     PROGRAM_FAILED,
 
+    /// The check is another user's program, or belongs to a plugin that is not loaded.
+    NOT_RUN,
+
     /// Any other reason, such as a read without an answer, a time limit, or a check that is described wrongly.
     OTHER;
 

@@ -1,9 +1,7 @@
 package dev.ordeal.workloads.regression;
 
-import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
-import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.nemesis.system.LogRules;
@@ -12,6 +10,7 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.StoredFindings;
 import dev.ordeal.workloads.triage.BugId;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +50,7 @@ public record Regression(
                         plan.checks().stream()
                                 .filter(check -> !record.checks().contains(check))
                                 .toList());
-        Judgement judgement = new Judge().judge(record, Bounds.defaults());
+        Judgement judgement = StoredFindings.judge(run, record);
         String triagedId = TriageNotes.read(run).bugId();
         BugId bug =
                 BugId.allIn(judged, judgement).stream()

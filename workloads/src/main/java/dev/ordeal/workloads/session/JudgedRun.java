@@ -27,6 +27,7 @@ import dev.ordeal.results.report.TextReport;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -57,15 +58,52 @@ public record JudgedRun(
     /// @param page a file for a second copy of the report page; null: none
     public static JudgedRun run(
             RunDirectory directory, @Nullable Path page, Judge judge, Bounds bounds) {
-        RunFacts facts = directory.facts();
         RunRecord run = record(directory);
+        return reported(directory, run, judgement(directory, run, judge, bounds), page);
+    }
+
+    /// The same for a run that was judged before, perhaps by somebody else. It [keeps the findings][StoredFindings] of checks that do not run.
+    public static JudgedRun again(
+            RunDirectory directory, @Nullable Path page, Judge judge, Bounds bounds) {
+        RunRecord run = record(directory);
+        long began = System.nanoTime();
+        Judgement today = judgement(directory, run, judge, bounds);
+        boolean wasCutShort =
+                Thread.interrupted()
+                        || Duration.ofNanos(System.nanoTime() - began).compareTo(bounds.time())
+                                >= 0;
+        Judgement kept = StoredFindings.keep(directory, today, wasCutShort);
+        JudgedRun judged = reported(directory, run, kept, page);
+        if (kept.verdict() instanceof Verdict.Valid
+                && !(today.verdict() instanceof Verdict.Valid)) {
+            // The record stays valid, but this command has not shown that it is.
+            String text =
+                    ReportedRun.in(directory, directory.facts(), run.history(), run.nodes(), today)
+                            .text();
+            judged =
+                    new JudgedRun(
+                            today,
+                            judged.operations,
+                            judged.notes,
+                            text,
+                            text,
+                            List.of(),
+                            judged.report);
+        }
+        for (String note : StoredFindings.notes(kept)) {
+            judged = judged.withNote(Printable.line(note));
+        }
+        return judged;
+    }
+
+    private static Judgement judgement(
+            RunDirectory directory, RunRecord run, Judge judge, Bounds bounds) {
+        RunFacts facts = directory.facts();
         Judgement judgement = withTheBug(facts, judge.judge(run, bounds));
         boolean simulated = facts.cluster().equals(ClusterKind.SIM.toString());
-        if (run.nodes().isEmpty() || simulated) {
-            NodeLogs logs = new NodeLogs(directory, facts.originNanos(), run.history());
-            judgement = logs.explain(judgement);
-        }
-        return reported(directory, run, judgement, page);
+        return run.nodes().isEmpty() || simulated
+                ? new NodeLogs(directory, facts.originNanos(), run.history()).explain(judgement)
+                : judgement;
     }
 
     /// Writes the reports again, with the notes that the record has now.

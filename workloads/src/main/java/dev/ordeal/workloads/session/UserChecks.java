@@ -6,6 +6,7 @@ import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.declared.DeclaredCheck;
@@ -87,7 +88,8 @@ public record UserChecks(
             String why =
                     "the check %s is a program of another user or machine, and was not run: to run it, type  %s %s  in %s"
                             .formatted(name, String.join(" ", command), history, folder);
-            Finding finding = new Finding(name, new Verdict.Undecided(why), Map.of());
+            Finding finding =
+                    Finding.undecided(name, UndecidedReason.NOT_RUN, new Verdict.Undecided(why));
             return Check.of(name, (record, bounds) -> finding);
         }
     }

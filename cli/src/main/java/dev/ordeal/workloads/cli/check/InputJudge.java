@@ -124,7 +124,7 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
         try {
             if (input.run()) {
                 RunDirectory run = RunDirectory.open(file);
-                JudgedRun judged = JudgedRun.run(run, page, judge, bounds);
+                JudgedRun judged = JudgedRun.again(run, page, judge, bounds);
                 String suite = settings.junit ? JUnitReport.asSuite(run.junit()) : "";
                 return row(path, judged, suite, alone);
             }

@@ -1,7 +1,5 @@
 package dev.ordeal.workloads.cli.run;
 
-import dev.ordeal.checker.Judge;
-import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.cli.terminal.Choices;
@@ -19,6 +17,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.StoredFindings;
 import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.triage.BugId;
@@ -168,14 +167,11 @@ public final class ShrinkCommand extends OrdealCommand {
 
     /// Empty if only a plan is given, or its run is not violated.
     private Optional<BugId> recordedBug(Scenario given) {
-        return plan != null && Files.isDirectory(plan)
-                ? BugId.first(
-                        given,
-                        new Judge()
-                                .judge(
-                                        JudgedRun.record(RunDirectory.open(plan)),
-                                        Bounds.defaults()))
-                : Optional.empty();
+        if (plan == null || !Files.isDirectory(plan)) {
+            return Optional.empty();
+        }
+        RunDirectory run = RunDirectory.open(plan);
+        return BugId.first(given, StoredFindings.judge(run, JudgedRun.record(run)));
     }
 
     private int onRealNodes(Scenario given, @Nullable BugId bug) {
