@@ -48,14 +48,11 @@ final class EngineIsolationIT {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        String base =
-                shell("docker images -q ordeal-base:bookworm").isEmpty()
-                        ? "debian:bookworm-slim"
-                        : "ordeal-base:bookworm";
+
         Files.writeString(
                 project.resolve(".env"),
                 "BASE=%s\nNAME=%s\nPORT=%s\nSUBNET=172.30.%s\nDIRECTORY=%s\n"
-                        .formatted(base, NAME, port, port % 256, project));
+                        .formatted(base(), NAME, port, port % 256, project));
         shell("cp -R '%s/.' . && mkdir -p files/uploads named".formatted(FIXTURE));
         shell(
                 "for file in files/log files/uploads/log named/log single; do echo mine > $file; done");
@@ -64,6 +61,12 @@ final class EngineIsolationIT {
         // The run builds an image that differs from the user's.
         shell("echo '# changed' >> image/server.pl");
         stateBefore = usersState();
+    }
+
+    private static String base() throws IOException {
+        return shell("docker images -q ordeal-base:bookworm").isEmpty()
+                ? "debian:bookworm-slim"
+                : "ordeal-base:bookworm";
     }
 
     @AfterAll
@@ -206,6 +209,56 @@ final class EngineIsolationIT {
         assertThat(ordeal(Map.of(), "try"))
                 .contains("of an earlier, killed run")
                 .endsWith("exit code 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"try", "run operations", "explore operations"})
+    void sigtermEndsABuild(String command, @TempDir Path slow) throws Exception {
+        String sleep = "sleep 600." + ProcessHandle.current().pid();
+        Files.writeString(slow.resolve("Dockerfile"), "FROM %s\nRUN %s\n".formatted(base(), sleep));
+        Files.writeString(slow.resolve("compose.yaml"), "services: {app: {build: .}}");
+        Files.writeString(
+                slow.resolve("ordeal.yaml"),
+                "compose: {file: compose.yaml}\ncluster: virtual\nhttp: {to: 'app:80'}\noperations: {get: {http: GET /}}");
+        Condition isBuilding =
+                () ->
+                        ProcessHandle.allProcesses()
+                                .anyMatch(process ->
+                                        process.info().commandLine().orElse("").endsWith(sleep));
+        Process tool = start(Map.of(), command + " --system " + slow.resolve("ordeal.yaml"));
+        await(isBuilding);
+
+        tool.toHandle().destroy();
+
+        assertThat(NewJvm.outputOf(tool)).doesNotEndWith("exit code 0");
+        await(() -> !isBuilding.holds());
+    }
+
+    @Test
+    void freeingTheCacheRemovesOnlyWhatIsOurs(@TempDir Path caches) throws Exception {
+        Map<String, String> variables = Map.of("XDG_CACHE_HOME", caches.toString());
+        Path download = Files.createDirectories(caches.resolve("ordeal/systems/postgresql/42"));
+        Path byHand =
+                Files.writeString(
+                        download.resolveSibling("postgresql-42.jar"), "saved by the user");
+        Process run = start(variables, LONG_RUN);
+        await(() ->
+                !shell("docker images -q ordeal-build").isEmpty() && !resourcesOfRuns().isEmpty());
+        assertThat(ordeal(variables, "cache --free"))
+                .contains("a run is using")
+                .endsWith("exit code 255");
+        run.toHandle().destroy();
+        var unused = NewJvm.outputOf(run);
+        assertThat(ordeal(variables, "cache"))
+                .contains("downloaded systems", "Docker image ordeal-build:");
+        assertThat(download).exists();
+
+        assertThat(ordeal(variables, "cache --free")).endsWith("exit code 0");
+
+        assertThat(shell("docker images -q ordeal-build")).isEmpty();
+        assertThat(download).doesNotExist();
+        assertThat(byHand).exists();
+        assertThat(caches.resolve("ordeal/key")).exists();
     }
 
     @Test
