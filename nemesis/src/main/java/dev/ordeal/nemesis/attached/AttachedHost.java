@@ -271,11 +271,9 @@ final class AttachedHost extends PublishedHost<String> {
             return;
         }
         List<RuntimeException> failures = new ArrayList<>();
-        for (Link link : List.copyOf(cut)) {
-            attempt(failures, () -> open(link));
-        }
-        for (NodeId node : published.keySet()) {
-            attempt(failures, () -> revive(node));
+        if (!system.removesItsNodes()) {
+            List.copyOf(cut).forEach(link -> attempt(failures, () -> open(link)));
+            published.keySet().forEach(node -> attempt(failures, () -> revive(node)));
         }
         attempt(failures, () -> act(system::end));
         if (!failures.isEmpty()) {

@@ -53,6 +53,12 @@ public interface Attached extends TestedSystem {
     /// Ends what [#begin()] has started, even if that failed.
     default void end() throws IOException {}
 
+    /// Whether [#end()] removes the nodes, so that nothing needs to be healed before it.
+    @Internal
+    default boolean removesItsNodes() {
+        return false;
+    }
+
     /// The addresses of a node's ports from this machine.
     SortedMap<String, Address> addresses(NodeId node) throws IOException;
 

@@ -53,6 +53,16 @@ public final class Commands {
         return run(new ProcessBuilder(command).redirectErrorStream(true), folder, limit);
     }
 
+    /// The same for a program that Ctrl-C must not end halfway.
+    public static String runDetached(List<String> command, Path folder, Duration limit)
+            throws IOException {
+        try {
+            return run(Command.detached(command), folder, limit);
+        } catch (Failed e) {
+            throw new Failed(command, e.exitCode, e.lastWords);
+        }
+    }
+
     /// Runs a program whose standard output must not be mixed with its warnings.
     public static String standardOutput(List<String> command, Path folder, Duration limit)
             throws IOException {

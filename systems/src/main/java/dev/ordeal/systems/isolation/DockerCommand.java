@@ -15,7 +15,7 @@ public final class DockerCommand {
 
     /// Returns what it prints.
     public static String run(String... words) throws IOException {
-        return Commands.run(
+        return Commands.runDetached(
                 Stream.concat(Stream.of("docker"), Stream.of(words)).toList(), Path.of("/"), LIMIT);
     }
 

@@ -74,6 +74,11 @@ class AttachedSystem extends YamlSystem implements Attached {
     }
 
     @Override
+    public boolean removesItsNodes() {
+        return nodes.areTemporary();
+    }
+
+    @Override
     public void end() throws IOException {
         nodes.end();
     }

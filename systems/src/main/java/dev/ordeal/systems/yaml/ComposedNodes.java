@@ -61,6 +61,11 @@ final class ComposedNodes extends ForeignNodes {
     }
 
     @Override
+    boolean areTemporary() {
+        return true;
+    }
+
+    @Override
     void begin(Consumer<String> notes) throws IOException {
         EngineProject started =
                 new EngineProject(

@@ -44,6 +44,11 @@ abstract class ForeignNodes {
 
     void end() throws IOException {}
 
+    /// Whether [#begin] creates the nodes, and [#end] removes them.
+    boolean areTemporary() {
+        return false;
+    }
+
     boolean has(String verb) {
         return commands.containsKey(verb);
     }
@@ -53,7 +58,11 @@ abstract class ForeignNodes {
         List<String> words = new ArrayList<>(Objects.requireNonNull(commands.get(verb)));
         values.forEach(
                 (name, value) -> words.replaceAll(it -> it.replace("{" + name + "}", value)));
-        return Commands.run(words, here, verb.equals("stop") ? STOP_LIMIT : LIMIT);
+        Duration limit = verb.equals("stop") ? STOP_LIMIT : LIMIT;
+        // The user's own commands keep their terminal.
+        return areTemporary()
+                ? Commands.runDetached(words, here, limit)
+                : Commands.run(words, here, limit);
     }
 
     /// Adds the commands for containers of a Docker engine on this machine. This machine's firewall cuts links in the network of the
