@@ -5,6 +5,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.Scenario;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Extracts the [coverage features][Feature] of a run.
@@ -39,10 +41,12 @@ public final class Features {
     }
 
     /// Each with the time of the load at which it first showed.
-    public static Map<Feature, Long> of(Outcome outcome) {
+    public static Map<Feature, Long> of(Scenario plan, Outcome outcome) {
         History history = outcome.history();
         Features seen = new Features(history);
-        seen.addEvents(outcome.trace().events());
+        seen.addEvents(
+                outcome.trace().events(),
+                plan.isApplicationTry() ? Event::kindInApplication : Event::recurringKind);
         seen.addTwins(outcome.trace().events());
         seen.addPairs(outcome.trace().events(), kind -> kind.startsWith(Event.LOG + " "));
         seen.addPairs(outcome.trace().events(), Event::isOfDisk);
@@ -71,11 +75,11 @@ public final class Features {
         return seen.firstNanos;
     }
 
-    private void addEvents(List<Event> events) {
+    private void addEvents(List<Event> events, Function<Event, String> kindOf) {
         Set<String> inStart = new HashSet<>();
         Set<String> later = new HashSet<>();
         for (Event event : events) {
-            String kind = event.recurringKind();
+            String kind = kindOf.apply(event);
             boolean isInStart = event.nanos() < loadNanos;
             if ((isInStart ? inStart : later).add(kind)) {
                 add(

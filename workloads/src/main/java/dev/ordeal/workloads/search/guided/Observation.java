@@ -62,7 +62,7 @@ record Observation(
                 sentence,
                 history.endNanos(),
                 outage(history),
-                Features.of(done.outcome()),
+                Features.of(done.plan(), done.outcome()),
                 Measurements.of(done.plan(), done.outcome()));
     }
 
