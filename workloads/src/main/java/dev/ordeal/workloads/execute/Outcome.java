@@ -38,15 +38,22 @@ public record Outcome(
     ///
     /// @param expected the "sometimes" assertions, and whether each one held
     /// @param usedFiles the paths that the programs started or read
+    /// @param notes for the user, on what could not be observed
     public record Trace(
             List<Event> events,
             List<ProgramTimers.Count> timers,
             SyscallCounter.Counts syscalls,
             Map<String, Boolean> expected,
-            List<String> usedFiles) {
+            List<String> usedFiles,
+            List<String> notes) {
         static final Trace NONE =
                 new Trace(
-                        List.of(), List.of(), new SyscallCounter.Counts(0, 0), Map.of(), List.of());
+                        List.of(),
+                        List.of(),
+                        new SyscallCounter.Counts(0, 0),
+                        Map.of(),
+                        List.of(),
+                        List.of());
     }
 
     public record Cut(Cause cause, String reason) {

@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.CheckProgram;
+import dev.ordeal.results.record.EncryptedLinks;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.Scenario;
@@ -150,7 +151,8 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                                 TimerFile.read(directory.path()),
                                 SyscallFile.read(directory.path()),
                                 directory.expected(),
-                                RunInputs.takeUsedFiles(directory))
+                                RunInputs.takeUsedFiles(directory),
+                                EncryptedLinks.notes(directory))
                         : Outcome.Trace.NONE;
         return new Outcome(
                 record,

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,17 +73,31 @@ final class StacksIT {
     }
 
     @Test
-    void tlsToTheDatabaseGetsANote() throws Exception {
+    void tlsToTheDatabaseGetsANoteAndFewKindsOfMessages() throws Exception {
         command("cp \"$1\"/examples/wallet/* .");
         command(
                 "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=db -keyout db.key -out db.crt");
         change(
                 "postgres.sh",
                 "-k ''",
-                "-k '' --ssl=on --ssl_key_file=$PWD/db.key --ssl_cert_file=$PWD/db.crt");
+                "-k '' --ssl=on --ssl_key_file=${0%/*}/db.key --ssl_cert_file=${0%/*}/db.crt");
         change("ordeal.yaml", "ROW_LOCKS: \"off\"", "ROW_LOCKS: \"on\"");
         String note = "calls db:5432 over TLS";
 
         assertThat(ordeal("run tests --faults none --time 1s")).contains(note, "sslmode=disable");
+        assertThat(ordeal("explore tests --tries 1")).contains(note);
+        try (Stream<Path> searches = Files.list(folder.resolve("results/searches"))) {
+            String journal = Files.readString(searches.toList().getFirst().resolve("tries.jsonl"));
+            assertThat(
+                            Pattern.compile("send [^\"]*")
+                                    .matcher(journal)
+                                    .results()
+                                    .map(MatchResult::group)
+                                    .distinct())
+                    // The one letter with which the server agrees to TLS is still plain text.
+                    .filteredOn(kind -> !kind.equals("send <2"))
+                    .isNotEmpty()
+                    .allMatch(kind -> kind.matches("send (to|from) :5432 (<\\d+|bulk)"));
+        }
     }
 }

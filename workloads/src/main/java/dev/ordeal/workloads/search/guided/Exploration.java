@@ -307,6 +307,9 @@ public final class Exploration {
         if (index == 0 && seen.result() == ExitCode.FAILED) {
             failWithLogs(seen);
         }
+        if (index == 0) {
+            result.notes().forEach(note -> listener.note("note: " + note));
+        }
         if (plans.isOptionalSurvey(index) && result.didNotStart()) {
             listener.note(
                     "no try will have --nodes %s: %s"

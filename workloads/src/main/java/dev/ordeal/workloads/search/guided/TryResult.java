@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// @param maskingChecks the violated checks, if a check of the user got no verdict beside them. A violated run does not wait for late work
 /// @param cut why the run did not reach its end; null if it did
 /// @param usedFiles the paths that its programs started or read
+/// @param notes for the user, on what could not be observed
 record TryResult(
         Observation observation,
         List<BugId> bugs,
         List<String> maskingChecks,
         Outcome.@Nullable Cause cut,
         List<String> usedFiles,
+        List<String> notes,
         SearchPage.Tested tested)
         implements Serializable {
     static TryResult of(Scenario plan, Executor executor) {
@@ -39,6 +41,7 @@ record TryResult(
                 maskingChecks(plan, outcome),
                 outcome.cut() == null ? null : outcome.cut().cause(),
                 outcome.trace().usedFiles(),
+                outcome.trace().notes(),
                 SearchPageWriter.testedBy(outcome));
     }
 
