@@ -145,6 +145,16 @@ final class LateWorkIT {
     }
 
     @Test
+    void aSearchWarnsOnceOfACheckThatWaited() throws IOException {
+        describe("3", DECLARED);
+        assertThat(
+                        ordeal(
+                                0,
+                                "explore operations --faults none --tries 5 --keys 1 --seed 1 --system DIR/ordeal.yaml --results DIR/results"))
+                .containsOnlyOnce("a check passed only after waiting");
+    }
+
+    @Test
     void aCheckThatStatesItsWaitGetsNoWarning() throws IOException {
         describe("30", DECLARED.replace("}\"}", "}\", wait: true}"));
         assertThat(ordeal(0, RUN + "virtual")).contains("waited 45 s").doesNotContain("Warning");

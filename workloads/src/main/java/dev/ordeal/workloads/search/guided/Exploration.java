@@ -23,9 +23,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /// `ordeal explore` as a library: runs [GuidedPlans] in a [Search], writes the [Journal], and triages violations. It prints nothing.
 public final class Exploration {
@@ -66,6 +68,7 @@ public final class Exploration {
     private final SearchPageWriter page;
     private final SearchCounts counts = new SearchCounts();
     private final SeenBugs seenBugs = new SeenBugs();
+    private final Set<String> checksThatWarned = new HashSet<>();
     private final Cancellation interrupt = new Cancellation();
     private final double earlierCpuSeconds = ProcessorTime.ofEndedChildren();
     private long lastNewNanos = System.nanoTime();
@@ -309,6 +312,11 @@ public final class Exploration {
         }
         if (index == 0) {
             result.notes().forEach(note -> listener.note("note: " + note));
+        }
+        for (var warning : result.warnings().entrySet()) {
+            if (checksThatWarned.add(warning.getKey())) {
+                listener.note("warning in try %s: %s".formatted(index, warning.getValue()));
+            }
         }
         if (plans.isOptionalSurvey(index) && result.didNotStart()) {
             listener.note(

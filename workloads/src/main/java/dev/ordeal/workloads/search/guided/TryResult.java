@@ -11,12 +11,15 @@ import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.triage.BugId;
 import java.io.Serializable;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// What a worker sends back for a try of the guided search.
 ///
 /// @param bugs of the unshrunk plan; empty unless it is violated
 /// @param maskingChecks the violated checks, if a check of the user got no verdict beside them. A violated run does not wait for late work
+/// @param warnings by the name of a check, its first one
 /// @param cut why the run did not reach its end; null if it did
 /// @param usedFiles the paths that its programs started or read
 /// @param notes for the user, on what could not be observed
@@ -24,6 +27,7 @@ record TryResult(
         Observation observation,
         List<BugId> bugs,
         List<String> maskingChecks,
+        Map<String, String> warnings,
         Outcome.@Nullable Cause cut,
         List<String> usedFiles,
         List<String> notes,
@@ -39,10 +43,21 @@ record TryResult(
                         : seen,
                 BugId.allIn(plan, outcome.judgement()),
                 maskingChecks(plan, outcome),
+                warnings(outcome),
                 outcome.cut() == null ? null : outcome.cut().cause(),
                 outcome.trace().usedFiles(),
                 outcome.trace().notes(),
                 SearchPageWriter.testedBy(outcome));
+    }
+
+    private static Map<String, String> warnings(Outcome outcome) {
+        Map<String, String> warnings = new TreeMap<>();
+        for (Finding finding : outcome.judgement().findings()) {
+            finding.details()
+                    .warnings()
+                    .forEach(text -> warnings.putIfAbsent(finding.check(), text));
+        }
+        return warnings;
     }
 
     private static List<String> maskingChecks(Scenario plan, Outcome outcome) {
