@@ -25,6 +25,9 @@ case $1 in
   mongodb)
     exec mongod --dbpath /data --bind_ip_all ;;
   rabbitmq)
+    # RabbitMQ 3.10 does not sync new DETS files, and does not start if a power failure has left one empty. These have no messages of
+    # classic queues.
+    rm -rf db/*/{quorum,coordination} db/*/msg_stores/vhosts/*/recovery.dets
     export RABBITMQ_MNESIA_BASE=/data/db RABBITMQ_LOG_BASE=/tmp RABBITMQ_LOGS=- RABBITMQ_DEFAULT_USER=app RABBITMQ_DEFAULT_PASS=app
     exec /usr/lib/rabbitmq/bin/rabbitmq-server ;;
 esac
