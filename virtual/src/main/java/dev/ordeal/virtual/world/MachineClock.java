@@ -2,7 +2,6 @@ package dev.ordeal.virtual.world;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.function.LongSupplier;
 
 /// The clocks of one machine: the wall clock, which can be set, and the monotonic one. Processes that follow each other on the machine
@@ -15,7 +14,7 @@ public final class MachineClock {
     /// @param start what the wall clock shows at the start of the run
     /// @param nanos the time since then
     MachineClock(Instant start, LongSupplier nanos) {
-        this.startNanos = ChronoUnit.NANOS.between(Instant.EPOCH, start);
+        this.startNanos = Duration.between(Instant.EPOCH, start).toNanos();
         this.nanos = nanos;
     }
 
