@@ -24,7 +24,11 @@ import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.Confirmed;
 import dev.ordeal.workloads.triage.FaultClass;
+import dev.ordeal.workloads.triage.KnownBugs;
+import dev.ordeal.workloads.triage.Triage;
+import dev.ordeal.workloads.triage.Triaged;
 import dev.ordeal.workloads.workload.Register;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -141,6 +145,29 @@ final class RetestTest {
                 .isEqualTo(Retest.Answer.OTHER_VIOLATION);
         assertThat(retest().run(Regression.of(violated.planting(null), null)).sentence())
                 .isEqualTo("VALID: not found again in 8 tries");
+    }
+
+    @Test
+    void aFindingThatIsNotShrunkIsKeptWithoutAClassOfFault() throws InterruptedException {
+        Scenario faulty = plan().planting("follower-read");
+        BugId suspect =
+                BugId.allIn(faulty, Try.of(faulty, Executor.of(faulty)).outcome().judgement())
+                        .getFirst();
+        Triage hasty =
+                new Triage(directory, new Cancellation()).shrinking(1, Duration.ofMinutes(5));
+
+        Confirmed found = (Confirmed) hasty.run(faulty, suspect).orElseThrow();
+        assertThat(found.signature().title()).endsWith(", not shrunk");
+        assertThat(Regression.ofRun(found.violation().plan(), found.directory()).expected())
+                .isEqualTo(found.violation().bug());
+
+        BugId mild =
+                new BugId(suspect.system(), suspect.check(), suspect.symptom(), FaultClass.NONE);
+        assertThat(
+                        hasty.knowing(new KnownBugs(List.of(mild.id()))::match)
+                                .run(faulty, suspect)
+                                .map(Triaged::signature))
+                .contains(mild.toSignature());
     }
 
     @Test

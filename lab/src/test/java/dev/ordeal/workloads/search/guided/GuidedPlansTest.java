@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.workloads.campaign.Shard;
+import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -152,6 +154,11 @@ final class GuidedPlansTest {
     }
 
     private static ExitCode verdict(int valid, String causeOfOneMore, boolean isExpectedSeen) {
+        return summary(valid, causeOfOneMore, isExpectedSeen, /* interrupted= */ false).exitCode();
+    }
+
+    private static SearchSummary summary(
+            int valid, String causeOfOneMore, boolean isExpectedSeen, boolean interrupted) {
         Reach reach =
                 new Reach(
                         List.of(1),
@@ -161,16 +168,27 @@ final class GuidedPlansTest {
                         new TreeMap<>(Map.of("a snapshot", isExpectedSeen)),
                         new TreeMap<>());
         return new SearchSummary(
-                        Map.of(ExitCode.VALID, valid, ExitCode.UNDECIDED, 1),
-                        1,
-                        List.of(1),
-                        reach,
-                        List.of(new SearchSummary.Doubt(causeOfOneMore, "", 1, "")),
-                        List.of(),
-                        List.of(),
-                        null,
-                        false)
-                .exitCode();
+                Map.of(ExitCode.VALID, valid, ExitCode.UNDECIDED, 1),
+                1,
+                List.of(1),
+                reach,
+                List.of(new SearchSummary.Doubt(causeOfOneMore, "", 1, "")),
+                List.of(),
+                List.of(),
+                null,
+                interrupted);
+    }
+
+    @Test
+    void anInterruptedSearchIsUndecidedAlsoInTheFileOfItsShard() {
+        SearchSummary interrupted =
+                summary(100, Observation.TOO_HARSH, true, /* interrupted= */ true);
+        SearchSummary read =
+                ShardFile.of("explore", new Shard(1, 2), "", interrupted)
+                        .results(SearchSummary.class);
+
+        assertThat(read.exitCode()).isEqualTo(ExitCode.UNDECIDED);
+        assertThat(read.sentence()).startsWith("interrupted after 101 tries");
     }
 
     @Test
