@@ -261,7 +261,7 @@ final class BugIdTest {
         Violation elsewhere = inShop("power one:db", "kill one:api").notShrunk();
 
         assertThat(harsh.bug()).isEqualTo(elsewhere.bug());
-        assertThat(harsh.bug().title()).endsWith("lost write, not shrunk");
+        assertThat(harsh.bug().title()).endsWith("lost write, with disk faults, not shrunk");
         assertThat(BugId.of(harsh.bug().toSignature())).isEqualTo(harsh.bug());
         assertThat(known.match(harsh)).contains(bug.toSignature());
         assertThat(known.match(elsewhere)).isEmpty();
@@ -283,6 +283,8 @@ final class BugIdTest {
         assertThat(known.match(loss.notShrunk())).isPresent();
         assertThat(known.match(loss)).isEmpty();
         assertThat(known.match(crash)).isPresent();
+        String ofDelay = bug("stale read", "partition one").notShrunk().id();
+        assertThat(new KnownBugs(List.of(ofDelay)).match(loss.notShrunk())).isEmpty();
     }
 
     @Test

@@ -57,7 +57,7 @@ public record Signature(
     /// The class of fault in words, such as `needs a crash`; empty in the signatures of earlier releases.
     public Optional<String> needs() {
         return shape.stream()
-                .filter(words -> words.startsWith(NEEDS) || words.equals(NOT_SHRUNK))
+                .filter(words -> words.startsWith(NEEDS) || words.endsWith(NOT_SHRUNK))
                 .findFirst();
     }
 

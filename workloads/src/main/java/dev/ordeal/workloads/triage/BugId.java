@@ -127,7 +127,12 @@ public record BugId(
 
     /// The same symptom, without a claim about the faults that it needs. A plan without faults cannot need fewer.
     public BugId notShrunk() {
-        return needs == FaultClass.NONE ? this : needing(FaultClass.UNKNOWN, List.of());
+        if (needs == FaultClass.NONE || !needs.isKnown()) {
+            return this;
+        }
+        boolean mayLoseData = needs == FaultClass.LOST_WRITES && !Symptoms.isOfNodes(check);
+        return needing(
+                mayLoseData ? FaultClass.UNKNOWN_WITH_LOST_WRITES : FaultClass.UNKNOWN, List.of());
     }
 
     /// Ten hexadecimal digits, by which suites and `--known` name it.

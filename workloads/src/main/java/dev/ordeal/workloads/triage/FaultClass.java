@@ -21,7 +21,9 @@ public enum FaultClass {
     /// A disk loses, refuses or damages what was written.
     LOST_WRITES("lost disk writes"),
     /// No fault has this class. A bug has it if shrinking ended before it was known which faults matter.
-    UNKNOWN("");
+    UNKNOWN(Signature.NOT_SHRUNK),
+    /// The same, if the plan still loses disk writes. It is kept apart, so that a known bug that was not shrunk hides no missing fsync.
+    UNKNOWN_WITH_LOST_WRITES("with disk faults, " + Signature.NOT_SHRUNK);
 
     private static final Set<Control> LOSING_WRITES =
             Set.of(
@@ -64,6 +66,10 @@ public enum FaultClass {
         return fault.needs().contains(Control.CHORE) ? NONE : DELAY;
     }
 
+    boolean isKnown() {
+        return this != UNKNOWN && this != UNKNOWN_WITH_LOST_WRITES;
+    }
+
     boolean hasVictims() {
         return this == CRASH || this == LOST_WRITES;
     }
@@ -74,6 +80,6 @@ public enum FaultClass {
 
     /// Part of the id of a bug, so these words must not change.
     String needed() {
-        return this == UNKNOWN ? Signature.NOT_SHRUNK : Signature.NEEDS + words;
+        return isKnown() ? Signature.NEEDS + words : words;
     }
 }

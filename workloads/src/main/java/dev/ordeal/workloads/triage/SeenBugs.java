@@ -82,7 +82,7 @@ public final class SeenBugs {
     public void add(BugId suspect, BugId shrunk, Signature signature) {
         lastBySuspect.put(suspect, signature);
         // One that is not shrunk was matched by the faults of its plan, which the next may lack.
-        if (shrunk.needs() != FaultClass.UNKNOWN || signature.equals(shrunk.toSignature())) {
+        if (shrunk.needs().isKnown() || signature.equals(shrunk.toSignature())) {
             signatures.put(shrunk, signature);
         }
         nextTriage.put(suspect, BACKOFF * tries.merge(suspect, 1L, Long::sum));

@@ -219,6 +219,7 @@ final class Shrinker {
                             .toList();
         } while (take(variants).isPresent() || takeOneVictim());
         strikesAtMilderFaults = best.plan().strikes().size();
+        knowsFaults |= strikesAtMilderFaults <= 1 && !candidates.over();
     }
 
     private boolean takeOneVictim() {

@@ -6,7 +6,8 @@ import dev.ordeal.workloads.plan.Scenario;
 /// The smallest plan that the shrinker has found.
 ///
 /// @param runs how many runs that took
-/// @param knowsFaults whether the shrinker has tried to leave out each strike, and to replace it by a milder one
+/// @param knowsFaults whether the shrinker has tried to leave out each strike, and to replace it by a milder one. Only then does the
+///     bug have a class of fault
 public record Shrunk(Violation violation, Outcome outcome, int runs, End end, boolean knowsFaults) {
     public enum End {
         /// Nothing more can be left out.
@@ -25,11 +26,6 @@ public record Shrunk(Violation violation, Outcome outcome, int runs, End end, bo
         public String inWords() {
             return words;
         }
-    }
-
-    /// Whether the faults of the plan are what the bug needs. A result that depends on the speed of the machine does not say that.
-    boolean hasFaultClass() {
-        return knowsFaults && end != End.STOPPED;
     }
 
     public Scenario scenario() {

@@ -104,7 +104,7 @@ public final class Triage {
             if (recognized.isPresent()) {
                 return recognized;
             }
-            if (!shrunk.hasFaultClass()) {
+            if (!shrunk.knowsFaults()) {
                 recognized = recognize(shrunk.violation().notShrunk());
                 if (recognized.isPresent()) {
                     return recognized;
@@ -134,7 +134,7 @@ public final class Triage {
         }
         // A triage that only confirms takes the plan as it is.
         boolean hasFaultClass =
-                maxRuns == 0 || (shrunk != null && shrunk.hasFaultClass() && confirmed.isPresent());
+                maxRuns == 0 || (shrunk != null && shrunk.knowsFaults() && confirmed.isPresent());
         return confirmed
                 .or(() -> confirm(plan, bug, "", NOT_SHRUNK::write))
                 .map(found -> identify(hasFaultClass ? found : found.notShrunk()));

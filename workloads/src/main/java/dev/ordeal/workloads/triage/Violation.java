@@ -34,7 +34,7 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
     }
 
     public boolean isShrunk() {
-        return bug.needs() != FaultClass.UNKNOWN;
+        return bug.needs().isKnown();
     }
 
     /// The bugs that this may be, the most specific first. One that is not shrunk may be any bug with its symptom whose class of fault and
@@ -72,7 +72,7 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
                         .map(evidence -> Symptoms.ofKind(bug.check(), evidence.kind()))
                         .toList();
         return possibleBugs().stream()
-                .filter(possible -> possible.needs() != FaultClass.UNKNOWN)
+                .filter(possible -> possible.needs().isKnown())
                 .map(possible -> possible.needing(possible.needs(), List.of()))
                 .flatMap(possible ->
                         symptoms.isEmpty()
