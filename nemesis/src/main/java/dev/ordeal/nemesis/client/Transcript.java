@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Transcript {
     /// Errors that the application or the client has decided on. The others may come from a service that is still starting.
     private static final Pattern LASTING_ERROR =
-            Pattern.compile("HTTP (?!50[234])\\d{3}|SQLSTATE|exit code|not sent");
+            Pattern.compile("HTTP (?!50[234])\\d{3}|SQLSTATE|exit code|not sent|nested deeper");
 
     /// One operation.
     ///
@@ -46,7 +46,7 @@ public final class Transcript {
             throws Exception {
         Completion completion;
         try {
-            completion = client.invoke(operation, timeout);
+            completion = DeepResults.storable(client.invoke(operation, timeout));
         } catch (Exception e) {
             end(
                     operation,

@@ -1,10 +1,10 @@
 package dev.ordeal.workloads.run;
 
 import dev.ordeal.checker.declared.DeclaredCheck;
-import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Connection;
+import dev.ordeal.nemesis.client.DeepResults;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -17,7 +17,6 @@ import dev.ordeal.workloads.workload.LastSeen;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,9 +41,6 @@ final class Clients implements AutoCloseable {
 
     /// The query of a check may scan a table, after logging in.
     private static final Duration MORE_FOR_CHECKS = Duration.ofSeconds(5);
-
-    /// Of a result. The reader of a history accepts 500 levels, including those of the line itself.
-    private static final int MAX_DEPTH = 490;
 
     private final Scheduler scheduler;
     private final Recorder recorder;
@@ -196,32 +192,10 @@ final class Clients implements AutoCloseable {
         Consumer<Completion> onOutcome = outcome -> end(call, outcome);
         Consumer<Completion> onAnswer =
                 answer ->
-                        scheduler.after(0, () -> retries.after(storable(answer), call, onOutcome));
+                        scheduler.after(
+                                0,
+                                () -> retries.after(DeepResults.storable(answer), call, onOutcome));
         connection.call(operation, timeout(operation), onAnswer);
-    }
-
-    private static Completion storable(Completion completion) {
-        return completion instanceof Completion.Ok(Result.Value(var value), long version)
-                        && isDeeper(value, MAX_DEPTH)
-                ? new Completion.Unknown(
-                        "the result is nested deeper than %s, which a history cannot hold: select a part of it with  result"
-                                .formatted(MAX_DEPTH))
-                : completion;
-    }
-
-    private static boolean isDeeper(@Nullable Object value, int depth) {
-        Collection<?> parts =
-                switch (value) {
-                    case Map<?, ?> fields -> fields.values();
-                    case Collection<?> elements -> elements;
-                    case null, default -> List.of();
-                };
-        for (Object part : parts) {
-            if (depth == 0 || isDeeper(part, depth - 1)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private Duration timeout(Operation operation) {
