@@ -19,11 +19,13 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Decodes connections of real clients and servers, which `src/test/python/capture.py` recorded. `-Drewrite` writes the expected texts.
+@Tag("landing")
 final class CapturedTrafficTest {
     private static final Path FOLDER = Path.of("src/test/resources/dev/ordeal/virtual/protocol");
 

@@ -10,12 +10,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What commands do with a record in another directory, or of another user.
-@Tag("landing")
 final class StoredRecordIT {
     private static final String RUN =
             "run operations --system ordeal.yaml --time 2s --rate 10 --seed 1";
