@@ -41,6 +41,14 @@ record MilderFaults(Scenario plan, List<Fault> tolerated) {
                 .distinct();
     }
 
+    /// The variants that lose no disk writes, with two seeds each, because a change of the faults also changes the timing.
+    Stream<Scenario> withIntactDisks() {
+        return Stream.of(without(FaultClass.CRASH), replaced(FaultClass.CRASH, "kill"))
+                .distinct()
+                .flatMap(
+                        variant -> Stream.of(variant, variant.withSeed(variant.spec().seed() + 1)));
+    }
+
     /// The variants whose harshest strikes hit only one of the services that they may hit now.
     Stream<Scenario> withOneVictim() {
         FaultClass harshest = FaultClass.of(plan);

@@ -99,15 +99,19 @@ public final class Triage {
     public Optional<Triaged> run(Scenario plan, BugId bug) throws InterruptedException {
         Shrunk shrunk = shrinkIfPossible(plan, bug).orElse(null);
         Optional<Confirmed> confirmed = Optional.empty();
+        boolean knowsFaults = shrunk != null && shrunk.knowsFaults();
         if (shrunk != null) {
             Optional<Triaged> recognized = recognize(shrunk.violation());
             if (recognized.isPresent()) {
                 return recognized;
             }
-            if (!shrunk.knowsFaults()) {
+            if (!knowsFaults) {
                 recognized = recognize(shrunk.violation().notShrunk());
                 if (recognized.isPresent()) {
-                    return recognized;
+                    if (!needsLostWrites(shrunk.violation())) {
+                        return recognized;
+                    }
+                    knowsFaults = true;
                 }
             }
             listener.note(
@@ -133,11 +137,35 @@ public final class Triage {
                             });
         }
         // A triage that only confirms takes the plan as it is.
-        boolean hasFaultClass =
-                maxRuns == 0 || (shrunk != null && shrunk.knowsFaults() && confirmed.isPresent());
+        boolean hasFaultClass = maxRuns == 0 || (knowsFaults && confirmed.isPresent());
         return confirmed
                 .or(() -> confirm(plan, bug, "", NOT_SHRUNK::write))
-                .map(found -> identify(hasFaultClass ? found : found.notShrunk()));
+                .map(found ->
+                        identify(
+                                hasFaultClass || isHiddenWithoutClass(found.violation())
+                                        ? found
+                                        : found.notShrunk()));
+    }
+
+    private boolean isHiddenWithoutClass(Violation found) {
+        return recognize(found.notShrunk()).isPresent() && needsLostWrites(found);
+    }
+
+    /// Tests whether a violation disappears when the disks keep their writes. In a replicated system a missing fsync has the same symptoms
+    /// as many milder bugs, so these few runs are made even after the time for shrinking, before a known bug may hide it. The tries of an
+    /// application are too slow for that.
+    private boolean needsLostWrites(Violation found) {
+        Scenario plan = found.plan();
+        if (found.notShrunk().bug().needs() != FaultClass.UNKNOWN_WITH_LOST_WRITES
+                || plan.isApplicationTry()
+                || interrupt.isCancelled()) {
+            return false;
+        }
+        Executor executor = Executor.of(plan, interrupt);
+        return new MilderFaults(plan, MilderFaults.toleratedIn(plan))
+                .withIntactDisks()
+                .noneMatch(
+                        milder -> found.bug().isIn(Try.of(milder, executor).outcome().judgement()));
     }
 
     private Triaged identify(Confirmed found) {
