@@ -54,7 +54,7 @@ final class ReleasedFindingsIT {
         assertThat(
                         ordeal(
                                 "fatal",
-                                "run operations --system ordeal.yaml --cluster virtual --faults none --time 2s --rate 5"))
+                                "run operations --system ordeal.yaml --cluster virtual --faults none --time 2s --rate 20 --seed 1"))
                 .contains("Note: api logged FATAL and kept running")
                 .endsWith("exit code 0");
     }
