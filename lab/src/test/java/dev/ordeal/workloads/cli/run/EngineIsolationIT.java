@@ -241,6 +241,8 @@ final class EngineIsolationIT {
         Path byHand =
                 Files.writeString(
                         download.resolveSibling("postgresql-42.jar"), "saved by the user");
+        Path key =
+                Files.writeString(caches.resolve("ordeal/key"), "marks the records of this user");
         Process run = start(variables, LONG_RUN);
         await(() ->
                 !shell("docker images -q ordeal-build").isEmpty() && !resourcesOfRuns().isEmpty());
@@ -258,7 +260,7 @@ final class EngineIsolationIT {
         assertThat(shell("docker images -q ordeal-build")).isEmpty();
         assertThat(download).doesNotExist();
         assertThat(byHand).exists();
-        assertThat(caches.resolve("ordeal/key")).exists();
+        assertThat(key).exists();
     }
 
     @Test
