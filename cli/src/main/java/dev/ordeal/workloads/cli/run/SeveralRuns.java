@@ -106,6 +106,11 @@ final class SeveralRuns implements Search.Listener<Run> {
 
     @Override
     public boolean accept(Run run) {
+        if (interrupted && SeveralResults.code(run) == ExitCode.FAILED) {
+            // The interrupt came while its nodes were starting, so it counts as not run.
+            directoryOf(run).delete();
+            return false;
+        }
         if (!add(run, null)) {
             cancellation.cancel();
         }
