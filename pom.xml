@@ -31,9 +31,11 @@
     <module>node</module>
     <module>formats</module>
     <module>nemesis</module>
+    <module>applications</module>
     <module>systems</module>
     <module>record</module>
     <module>workloads</module>
+    <module>search</module>
     <module>junit</module>
     <module>cli</module>
     <module>lab</module>
@@ -169,6 +171,11 @@
       </dependency>
       <dependency>
         <groupId>dev.ordeal</groupId>
+        <artifactId>ordeal-applications</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-systems</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -180,6 +187,11 @@
       <dependency>
         <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-workloads</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>ordeal-search</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

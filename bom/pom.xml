@@ -47,6 +47,11 @@
       </dependency>
       <dependency>
         <groupId>dev.ordeal</groupId>
+        <artifactId>ordeal-applications</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-systems</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -58,6 +63,11 @@
       <dependency>
         <groupId>dev.ordeal</groupId>
         <artifactId>ordeal-workloads</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>ordeal-search</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

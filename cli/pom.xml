@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-applications</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-systems</artifactId>
     </dependency>
     <dependency>
@@ -37,6 +41,10 @@
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-workloads</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-search</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

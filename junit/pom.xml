@@ -35,6 +35,10 @@
       <artifactId>ordeal-workloads</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-search</artifactId>
+    </dependency>
+    <dependency>
       <!-- An ordeal.yaml, and the systems that Ordeal knows. -->
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-systems</artifactId>

@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-applications</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-systems</artifactId>
     </dependency>
     <dependency>
@@ -42,6 +46,10 @@
     <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-workloads</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-search</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordeal</groupId>

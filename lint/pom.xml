@@ -137,12 +137,16 @@
                 <root>${project.basedir}/../node/src/test/java</root>
                 <root>${project.basedir}/../nemesis/src/main/java</root>
                 <root>${project.basedir}/../nemesis/src/test/java</root>
+                <root>${project.basedir}/../applications/src/main/java</root>
+                <root>${project.basedir}/../applications/src/test/java</root>
                 <root>${project.basedir}/../systems/src/main/java</root>
                 <root>${project.basedir}/../systems/src/test/java</root>
                 <root>${project.basedir}/../record/src/main/java</root>
                 <root>${project.basedir}/../record/src/test/java</root>
                 <root>${project.basedir}/../workloads/src/main/java</root>
                 <root>${project.basedir}/../workloads/src/test/java</root>
+                <root>${project.basedir}/../search/src/main/java</root>
+                <root>${project.basedir}/../search/src/test/java</root>
                 <root>${project.basedir}/../junit/src/main/java</root>
                 <root>${project.basedir}/../junit/src/test/java</root>
                 <root>${project.basedir}/../cli/src/main/java</root>

@@ -27,27 +27,12 @@
       <artifactId>ordeal-nemesis</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>ordeal-applications</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Nodes with their lines: what is wrong with a file is said of the line where it is. -->
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Unpacks images. Optional, so that tests without them need four jars less. -->
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.airlift</groupId>
-      <artifactId>aircompressor</artifactId>
     </dependency>
     <!-- For tests with containers. -->
     <dependency>
@@ -66,4 +51,25 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Its tests are written with those of others. A build without tests has no jar of those, and asks for none. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ordeal</groupId>
+          <artifactId>ordeal-applications</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -46,9 +46,11 @@ final class ArchitectureTest {
                     "formats",
                     "virtual",
                     "nemesis",
+                    "applications",
                     "systems",
                     "record",
                     "workloads",
+                    "search",
                     "junit",
                     "cli",
                     "node",
@@ -136,18 +138,36 @@ final class ArchitectureTest {
                 .mayNotAccessAnyLayer()
                 .whereLayer("nemesis")
                 .mayOnlyAccessLayers("checker", "virtual")
-                .whereLayer("systems")
+                .whereLayer("applications")
                 .mayOnlyAccessLayers("checker", "nemesis")
+                .whereLayer("systems")
+                .mayOnlyAccessLayers("checker", "nemesis", "applications")
                 .whereLayer("record")
                 .mayOnlyAccessLayers("checker")
                 // A run in virtual time is a program of a simulated process.
                 .whereLayer("workloads")
                 .mayOnlyAccessLayers("checker", "virtual", "nemesis", "record")
+                .whereLayer("search")
+                .mayOnlyAccessLayers("checker", "virtual", "nemesis", "record", "workloads")
                 .whereLayer("junit")
                 .mayOnlyAccessLayers(
-                        "checker", "virtual", "nemesis", "systems", "record", "workloads")
+                        "checker",
+                        "virtual",
+                        "nemesis",
+                        "applications",
+                        "systems",
+                        "record",
+                        "workloads",
+                        "search")
                 .whereLayer("cli")
-                .mayOnlyAccessLayers("checker", "nemesis", "systems", "record", "workloads")
+                .mayOnlyAccessLayers(
+                        "checker",
+                        "nemesis",
+                        "applications",
+                        "systems",
+                        "record",
+                        "workloads",
+                        "search")
                 .ensureAllClassesAreContainedInArchitecture()
                 .check(ALL);
     }

@@ -49,7 +49,17 @@ final class SeedRowsTest {
             """;
 
     private static final List<String> MODULES =
-            List.of("checker", "node", "nemesis", "systems", "record", "workloads", "cli", "lab");
+            List.of(
+                    "checker",
+                    "node",
+                    "nemesis",
+                    "applications",
+                    "systems",
+                    "record",
+                    "workloads",
+                    "search",
+                    "cli",
+                    "lab");
 
     private static final Pattern NAMED = Pattern.compile("void s(\\d+)_(\\d+)_\\w+\\(");
 
