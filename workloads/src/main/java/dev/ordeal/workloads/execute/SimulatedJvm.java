@@ -425,7 +425,10 @@ final class SimulatedJvm implements AutoCloseable {
     }
 
     /// Ends the process, also in the middle of a run, from any thread.
-    void kill() {
+    synchronized void kill() {
+        if (!isKilled && !isInStep) {
+            ProcessorTime.keepTimeOfDescendants(process.toHandle());
+        }
         isKilled = true;
         process.destroyForcibly();
     }

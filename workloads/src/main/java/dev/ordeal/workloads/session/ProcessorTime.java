@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.stream.Stream;
 
 /// The CPU time of this process and all that it has started, as Linux counts it.
@@ -16,8 +17,16 @@ public record ProcessorTime(double seconds, double programSeconds) {
     /// The place of `utime` in `/proc/PID/stat`, behind the name. `stime`, `cutime` and `cstime` follow.
     private static final int UTIME = 11;
 
+    private static final DoubleAdder ORPHANED_SECONDS = new DoubleAdder();
+
     public static ProcessorTime used() {
-        return usedBy(ProcessHandle.current());
+        ProcessorTime counted = usedBy(ProcessHandle.current());
+        return new ProcessorTime(counted.seconds + ORPHANED_SECONDS.sum(), counted.programSeconds);
+    }
+
+    /// Call it before a child is killed. Its descendants then get another parent, and Linux no longer counts their time as ours.
+    public static void keepTimeOfDescendants(ProcessHandle child) {
+        ORPHANED_SECONDS.add(child.descendants().mapToDouble(process -> seconds(process, 0)).sum());
     }
 
     public static ProcessorTime usedBy(ProcessHandle self) {

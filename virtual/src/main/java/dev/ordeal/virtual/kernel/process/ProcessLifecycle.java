@@ -260,14 +260,25 @@ final class ProcessLifecycle {
             processes.alive().forEach(each -> program.signals.send(each, SIGKILL));
         }
         List<LinuxProcess> killed = processes.alive();
+        // Linux drops the CPU time of a process that outlives process 1 of its namespace. So that
+        // is killed last, unless the death of a child would let a parent return from vfork.
+        int postponed =
+                killed.stream().anyMatch(each -> each.vforkParent != null)
+                        ? 0
+                        : Math.min(1, killed.size());
+        killOnHost(killed.subList(postponed, killed.size()));
+        killOnHost(killed.subList(0, postponed));
+        killed.forEach(processes::markEnded);
+        program.finish();
+    }
+
+    private static void killOnHost(List<LinuxProcess> killed) {
         for (LinuxProcess each : killed) {
             if (!each.hasEnded(0)) {
                 long unused = Linux.call(SystemCall.KILL, each.hostPid, SIGKILL, 0);
             }
         }
         killed.reversed().forEach(ProcessLifecycle::awaitEnd); // Process 1 ends last.
-        killed.forEach(processes::markEnded);
-        program.finish();
     }
 
     private static void awaitEnd(LinuxProcess process) {
