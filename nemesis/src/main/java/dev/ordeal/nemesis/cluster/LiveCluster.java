@@ -547,6 +547,7 @@ public final class LiveCluster implements Cluster {
     @Override
     public void calm() {
         if (isExact) {
+            host.supervisor().orElseThrow().endLoad();
             use(Timing.CALM);
         }
     }

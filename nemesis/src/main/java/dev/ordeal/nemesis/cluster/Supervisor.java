@@ -14,6 +14,9 @@ public interface Supervisor {
     /// Stops counting system calls as those of the first start.
     void endStart();
 
+    /// Stops counting them as those of the load.
+    void endLoad();
+
     /// Stops the node that reaches a trigger, until it is [released][#release].
     ///
     /// @param fromNanos earlier events do not count

@@ -57,6 +57,11 @@ final class LinuxSupervisor implements Supervisor {
     }
 
     @Override
+    public void endLoad() {
+        VirtualHost.simulation().world.events.syscalls.endLoad();
+    }
+
+    @Override
     public Cancellable arm(Trigger trigger, long fromNanos, Consumer<NodeId> onStop) {
         World world = VirtualHost.simulation().world;
         Node tool = Objects.requireNonNull(world.scheduler.acting());

@@ -28,7 +28,12 @@ public final class StoredJson {
     ///
     /// @throws RecordException if it cannot be written
     public static void write(Path file, Object content) {
-        ObjectNode json = JSON.createObjectNode().put(FIELD, VERSION);
+        write(file, content, VERSION);
+    }
+
+    /// The same for a file whose format has its own version.
+    public static void write(Path file, Object content, int version) {
+        ObjectNode json = JSON.createObjectNode().put(FIELD, version);
         json.setAll(JSON.<ObjectNode>valueToTree(content));
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
@@ -45,16 +50,20 @@ public final class StoredJson {
     /// @param damaged what to say of a file that has something else
     /// @throws RecordException if it cannot be read, or if a newer version of Ordeal wrote it in a format that this one does not know
     public static <T> T read(Path file, Class<T> type, String damaged) {
+        return read(file, type, damaged, VERSION);
+    }
+
+    private static <T> T read(Path file, Class<T> type, String damaged, int maxVersion) {
         try {
             JsonNode json = JSON.readTree(Files.readString(file));
             if (!json.isObject()) {
                 throw new RecordException(file + ": this is not a JSON object");
             }
             int version = json.path(FIELD).asInt(VERSION);
-            if (version > VERSION) {
+            if (version > maxVersion) {
                 throw new RecordException(
                         "%s: a newer Ordeal wrote this, in version %s of the format; this one reads up to version %s"
-                                .formatted(file, version, VERSION));
+                                .formatted(file, version, maxVersion));
             }
             return JSON.treeToValue(json, type);
         } catch (JsonProcessingException e) {
@@ -68,6 +77,13 @@ public final class StoredJson {
 
     /// Empty if there is no such file.
     public static <T> Optional<T> find(Path file, Class<T> type) {
-        return Files.exists(file) ? Optional.of(read(file, type, "is damaged")) : Optional.empty();
+        return find(file, type, VERSION);
+    }
+
+    /// The same for a file whose format has its own version.
+    public static <T> Optional<T> find(Path file, Class<T> type, int maxVersion) {
+        return Files.exists(file)
+                ? Optional.of(read(file, type, "is damaged", maxVersion))
+                : Optional.empty();
     }
 }

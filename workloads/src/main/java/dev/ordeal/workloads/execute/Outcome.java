@@ -50,7 +50,7 @@ public record Outcome(
                 new Trace(
                         List.of(),
                         List.of(),
-                        new SyscallCounter.Counts(0, 0),
+                        SyscallCounter.Counts.NONE,
                         Map.of(),
                         List.of(),
                         List.of());

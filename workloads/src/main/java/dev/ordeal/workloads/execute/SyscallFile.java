@@ -13,13 +13,16 @@ final class SyscallFile {
     private SyscallFile() {}
 
     static void write(SyscallCounter.Counts counts, Path directory) throws IOException {
-        Files.writeString(directory.resolve(NAME), counts.inStart() + " " + counts.afterStart());
+        Files.writeString(
+                directory.resolve(NAME),
+                counts.inStart() + " " + counts.inLoad() + " " + counts.afterLoad());
     }
 
     static SyscallCounter.Counts read(Path directory) {
         try {
-            String[] words = Files.readString(directory.resolve(NAME)).split(" ", 2);
-            return new SyscallCounter.Counts(Long.parseLong(words[0]), Long.parseLong(words[1]));
+            String[] words = Files.readString(directory.resolve(NAME)).split(" ", 3);
+            return new SyscallCounter.Counts(
+                    Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.EncryptedLinks;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
@@ -41,14 +42,18 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
     public Outcome run(Scenario plan) {
         SystemSecrets.register(plan.spec().system());
         RunSeries series = new RunSeries(plan);
+        SyscallCounter.Counts calls = SyscallCounter.Counts.NONE;
         Outcome outcome;
         do {
-            outcome = runOnce(series.current(), series.earlier());
+            outcome = runOnce(series.current(), series.earlier(), calls);
+            calls = outcome.trace().syscalls();
         } while (outcome.cut() == null && series.advance(outcome.judgement()));
         return outcome;
     }
 
-    private Outcome runOnce(Scenario plan, Map<String, EarlierResult> earlier) {
+    /// @param earlierCalls the system calls of the earlier runs of its series
+    private Outcome runOnce(
+            Scenario plan, Map<String, EarlierResult> earlier, SyscallCounter.Counts earlierCalls) {
         List<String> options;
         try {
             options =
@@ -72,7 +77,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                                 case CANCELLED, OVER_LIMIT, FAILED -> jvm.hasBegunLoad();
                             };
             return hasHistory
-                    ? judge(jvm.lastTry(), plan, earlier, cut)
+                    ? judge(jvm.lastTry(), plan, earlier, earlierCalls, cut)
                     : Outcome.empty(Objects.requireNonNull(cut));
         } finally {
             jvm.release();
@@ -121,6 +126,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
             RunDirectory directory,
             Scenario plan,
             Map<String, EarlierResult> earlier,
+            SyscallCounter.Counts earlierCalls,
             Outcome.@Nullable Cut cut) {
         List<CheckProgram> programs = plan.spec().checkPrograms();
         // A user's check may take the missing final reads of a cut history for a loss.
@@ -149,7 +155,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                         ? new Outcome.Trace(
                                 EventFile.read(directory.path().resolve(EventFile.NAME)),
                                 TimerFile.read(directory.path()),
-                                SyscallFile.read(directory.path()),
+                                earlierCalls.plus(SyscallFile.read(directory.path())),
                                 directory.expected(),
                                 RunInputs.takeUsedFiles(directory),
                                 EncryptedLinks.notes(directory))

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.run;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.search.guided.Reach;
 import dev.ordeal.workloads.search.guided.SearchBounds;
@@ -37,6 +38,16 @@ final class SearchText {
                 summary.count(ExitCode.VIOLATED),
                 summary.count(ExitCode.UNDECIDED),
                 summary.count(ExitCode.FAILED));
+        SyscallCounter.Counts calls = summary.syscalls();
+        if (calls != null && calls.total() > 0) {
+            out.printf(
+                    Locale.ROOT,
+                    "System calls: %,d (%,d in starts, %,d under load and faults, %,d afterwards)%n",
+                    calls.total(),
+                    calls.inStart(),
+                    calls.inLoad(),
+                    calls.afterLoad());
+        }
         summary.doubts().stream()
                 .limit(MOST_DOUBTS)
                 .forEach(doubt ->

@@ -176,6 +176,7 @@ final class GuidedPlansTest {
                 List.of(),
                 List.of(),
                 null,
+                null,
                 interrupted);
     }
 

@@ -82,7 +82,7 @@ final class JournalTest {
     @Test
     void aNewerVersionIsRefused() throws IOException {
         begin().close();
-        Files.writeString(directory.resolve("search/search.json"), "{\"formatVersion\": 3}");
+        Files.writeString(directory.resolve("search/search.json"), "{\"formatVersion\": 4}");
 
         assertThatThrownBy(this::resume).hasMessageContaining("a newer Ordeal");
     }

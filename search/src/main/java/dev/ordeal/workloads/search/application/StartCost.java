@@ -35,7 +35,7 @@ public record StartCost(long callsOfStart, long callsPerSecond, List<String> cra
         return Optional.of(
                 new StartCost(
                         calls.inStart(),
-                        calls.afterStart() / plan.spec().time().toSeconds(),
+                        (calls.inLoad() + calls.afterLoad()) / plan.spec().time().toSeconds(),
                         outcome.strikes().stream()
                                 .flatMap(strike -> RestartBudget.crashPoint(strike).stream())
                                 .distinct()

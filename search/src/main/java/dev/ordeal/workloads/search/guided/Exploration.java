@@ -96,7 +96,9 @@ public final class Exploration {
                     line.discoveries().stream()
                             .map(found -> found.identified(results, space.base().system()))
                             .toList();
-            learn(new Journal.Line(line.lesson(), discoveries, line.unlearnedIndex()));
+            learn(
+                    new Journal.Line(
+                            line.lesson(), discoveries, line.unlearnedIndex(), line.syscalls()));
             discoveries.forEach(this::remember);
         });
         nextIndex = plans.tries();
@@ -334,8 +336,12 @@ public final class Exploration {
 
         Journal.Line line =
                 isLearned
-                        ? new Journal.Line(plans.delta(seen), discoveries, null)
-                        : new Journal.Line(plans.delta(seen.with(Map.of())), discoveries, index);
+                        ? new Journal.Line(plans.delta(seen), discoveries, null, result.syscalls())
+                        : new Journal.Line(
+                                plans.delta(seen.with(Map.of())),
+                                discoveries,
+                                index,
+                                result.syscalls());
         journal.addUsedFiles(result.usedFiles());
         journal.append(line);
         learn(line);

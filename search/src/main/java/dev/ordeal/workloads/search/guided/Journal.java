@@ -10,6 +10,7 @@ import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -38,18 +39,22 @@ public final class Journal implements AutoCloseable {
     /// The version of the format, and the fingerprints of the programs. Version 1 did not have this file.
     private static final String HEADER = "search.json";
 
+    private static final int VERSION = 3;
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// @param discoveries the bugs that this try was the first to show; version 1 had at most one, as `discovery`
     /// @param unlearnedIndex the index of a try that the end of the search cut short or put out of order. It counts for the verdict, but a
     ///     resumed search runs it again. Null for all others
+    /// @param syscalls null before version 3
     record Line(
             CoverageDelta lesson,
             @JsonAlias("discovery")
                     @JsonFormat(with = JsonFormat.Feature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
                     @JsonSetter(nulls = Nulls.AS_EMPTY)
                     List<Discovery> discoveries,
-            @Nullable Integer unlearnedIndex) {}
+            @Nullable Integer unlearnedIndex,
+            SyscallCounter.@Nullable Counts syscalls) {}
 
     private final Path directory;
     private final RunSpec spec;
@@ -82,7 +87,7 @@ public final class Journal implements AutoCloseable {
             if (corpus != null && Files.exists(corpus)) {
                 Files.copy(corpus, journal.initialCorpus());
             }
-            StoredJson.write(directory.resolve(HEADER), journal.programs);
+            journal.writeHeader();
             Files.createFile(journal.file());
             return journal;
         } catch (IOException e) {
@@ -97,7 +102,7 @@ public final class Journal implements AutoCloseable {
     public static Journal resume(Path directory, RunSpec spec, Consumer<String> notes) {
         Journal journal = new Journal(directory, spec);
         try {
-            StoredJson.find(directory.resolve(HEADER), ProgramFingerprints.class)
+            StoredJson.find(directory.resolve(HEADER), ProgramFingerprints.class, VERSION)
                     .ifPresentOrElse(
                             stored -> journal.programs = stored,
                             () ->
@@ -109,6 +114,7 @@ public final class Journal implements AutoCloseable {
                                 change
                                         + ", so its tries say nothing about the current system: search without --resume");
                     });
+            journal.writeHeader();
             return journal;
         } catch (RuntimeException e) {
             journal.close();
@@ -151,8 +157,12 @@ public final class Journal implements AutoCloseable {
         boolean isFirst = programs.equals(ProgramFingerprints.NONE);
         if (isFirst || !added.isEmpty()) {
             programs = (isFirst ? ProgramFingerprints.of(spec) : programs).with(spec, added);
-            StoredJson.write(directory.resolve(HEADER), programs);
+            writeHeader();
         }
+    }
+
+    private void writeHeader() {
+        StoredJson.write(directory.resolve(HEADER), programs, VERSION);
     }
 
     /// A copy of the corpus that the search started from, so that it draws the same plans when it is resumed.

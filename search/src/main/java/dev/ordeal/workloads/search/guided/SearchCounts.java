@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.triage.KnownBugs;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ final class SearchCounts {
 
     private int tries;
     private long virtualNanos;
+    private SyscallCounter.Counts syscalls = SyscallCounter.Counts.NONE;
 
     /// @param plan where the plan is, if the try is the first with its cause
     void add(Journal.Line line, Path plan) {
@@ -35,6 +37,9 @@ final class SearchCounts {
         tries++;
         results.merge(seen.result(), 1, Integer::sum);
         virtualNanos += seen.activeNanos();
+        syscalls =
+                syscalls.plus(
+                        Objects.requireNonNullElse(line.syscalls(), SyscallCounter.Counts.NONE));
         if (!seen.behaviours().isEmpty()) {
             curve.put(tries, behavioursAfter(tries) + seen.behaviours().size());
         }
@@ -85,6 +90,7 @@ final class SearchCounts {
                 discoveries.stream().filter(isKnown.negate()).toList(),
                 discoveries.stream().filter(isKnown).toList(),
                 bounds,
+                syscalls,
                 wasInterrupted);
     }
 

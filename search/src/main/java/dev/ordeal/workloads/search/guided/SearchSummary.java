@@ -3,6 +3,7 @@ package dev.ordeal.workloads.search.guided;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.search.Tally;
 import dev.ordeal.workloads.search.Tally.Conclusion;
 import dev.ordeal.workloads.session.ExitCode;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param discoveries the bugs that are new
 /// @param known the known bugs that showed, which do not make the search violated
 /// @param bounds null in the files of earlier releases
+/// @param syscalls of the programs in the tries that reached their end, without triage; null in the files of earlier releases
 /// @param interrupted whether a signal ended it, and not its budget
 public record SearchSummary(
         Map<ExitCode, Integer> results,
@@ -32,6 +34,7 @@ public record SearchSummary(
         List<Discovery> discoveries,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Discovery> known,
         @Nullable SearchBounds bounds,
+        SyscallCounter.@Nullable Counts syscalls,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean interrupted) {
 
     /// Fewer than five verdicts are no search. Some tries are always too harsh to get one.

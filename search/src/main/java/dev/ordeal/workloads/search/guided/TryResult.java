@@ -4,6 +4,7 @@ import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.results.site.SearchPage;
+import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Scenario;
@@ -31,7 +32,8 @@ record TryResult(
         Outcome.@Nullable Cause cut,
         List<String> usedFiles,
         List<String> notes,
-        SearchPage.Tested tested)
+        SearchPage.Tested tested,
+        SyscallCounter.Counts syscalls)
         implements Serializable {
     static TryResult of(Scenario plan, Executor executor) {
         Try done = Try.of(plan, executor);
@@ -47,7 +49,8 @@ record TryResult(
                 outcome.cut() == null ? null : outcome.cut().cause(),
                 outcome.trace().usedFiles(),
                 outcome.trace().notes(),
-                SearchPageWriter.testedBy(outcome));
+                SearchPageWriter.testedBy(outcome),
+                outcome.trace().syscalls());
     }
 
     private static Map<String, String> warnings(Outcome outcome) {
