@@ -15,6 +15,8 @@ static unsigned long counter(void) {
   return value;
 }
 
+static unsigned long copied_counter(void) { return counter(); }
+
 static int has_random_numbers(void) {
   unsigned long value;
   return (getauxval(AT_HWCAP2) & HWCAP2_RNG) || __rndr(&value) == 0;
@@ -23,6 +25,13 @@ static int has_random_numbers(void) {
 #define PAUSE "pause"
 
 static unsigned long counter(void) { return __builtin_ia32_rdtsc(); }
+
+// As GCC reads it when it needs rdx for something else.
+static unsigned long copied_counter(void) {
+  unsigned long value;
+  __asm__ volatile("rdtsc; mov %%rdx, %0; shl $32, %0; or %%rax, %0" : "=c"(value) : : "rax", "rdx");
+  return value;
+}
 
 static int has_random_numbers(void) {
   int rdrand;
@@ -44,6 +53,7 @@ int main(void) {
   pthread_create(&other, 0, finish_later, 0);
   while (!is_done) __asm__ volatile(PAUSE);
   printf("random numbers %d\n", has_random_numbers());
+  printf("copied counter %lu\n", copied_counter());
   unsigned long first = counter();
   printf("counter %lu\n", first);
   if (first == 0) return 0;

@@ -14,7 +14,7 @@ public final class SysFs {
 
     private static final List<String> EMPTY = List.of("block", "fs/cgroup", "kernel/mm");
 
-    /// In each line a file and its text.
+    /// In each line a file and its text. Without `tsc_freq_khz`, Abseil measures the frequency with code in which the cycle counter may read 0.
     private static final String FILES =
             """
             devices/system/cpu/online 0
@@ -23,6 +23,7 @@ public final class SysFs {
             devices/system/cpu/cpu0/topology/core_id 0
             devices/system/cpu/cpu0/topology/physical_package_id 0
             devices/system/cpu/cpu0/topology/thread_siblings_list 0
+            devices/system/cpu/cpu0/tsc_freq_khz 1000000
             class/net/lo/address 00:00:00:00:00:00
             class/net/lo/mtu 65536
             class/net/eth0/address 02:00:ADDRESS

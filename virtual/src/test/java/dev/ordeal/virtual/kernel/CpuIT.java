@@ -18,7 +18,7 @@ final class CpuIT {
     void theCounterFollowsVirtualTimeAndThereAreNoRandomNumbers() throws Exception {
         List<String> lines = run();
 
-        assertThat(lines).startsWith("random numbers 0").isEqualTo(run());
+        assertThat(lines).startsWith("random numbers 0", "copied counter 0").isEqualTo(run());
         assertThat(lines)
                 .endsWith(Architecture.CURRENT == Architecture.ARM64 ? "counter 0" : "501 ms");
     }

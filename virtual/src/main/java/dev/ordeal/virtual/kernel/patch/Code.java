@@ -14,7 +14,7 @@ record Code(List<Rdtsc> readings, List<Integer> masks, List<Detours.Place> calls
     private static final byte ESCAPE = 0x0f;
 
     /// How far behind an instruction it is looked.
-    private static final int AFTER = 32;
+    private static final int AFTER = 48;
 
     private static final Map<String, Code> KNOWN = new HashMap<>();
 

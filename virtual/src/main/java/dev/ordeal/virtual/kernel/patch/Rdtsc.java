@@ -5,18 +5,22 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// Where code reads the processor's cycle counter (`rdtsc`, `rdtscp`), and what it does there instead.
 ///
 /// The instruction is too short for a jump, but compilers go on to shift the upper half. So the reading becomes `xor eax, eax`, and the
 /// shift a load of the whole simulated counter from `gs:[rax]`. Linux programs leave that segment unused.
 ///
-/// @param shift the place of `shl rdx, 32`; 0 if there is none
+/// @param upper the place of the instruction that uses the upper half, mostly `shl rdx, 32`; 0 if there is none
 /// @param load what replaces the code there
-record Rdtsc(int at, int size, int shift, Load load) {
+record Rdtsc(int at, int size, int upper, Load load) {
     enum Load {
         /// `xor edx, edx`, where `rax` may have changed since the reading.
         ZERO("31d29090"),
+
+        /// The operands of `mov REGISTER, rdx` become `REGISTER, rax`. That instruction has no room for a load.
+        ZERO_IN_COPY(""),
 
         /// `mov rdx, gs:[rax]`
         COUNTER("65488b10"),
@@ -40,6 +44,11 @@ record Rdtsc(int at, int size, int shift, Load load) {
     /// The last bytes of `xor` of a register with itself, whose first byte is the last of `rdtsc`.
     private static final Set<String> OF_XOR = Set.of("c0", "c9", "d2", "db", "ed", "f6", "ff");
 
+    /// The ModR/M bytes of a move between registers, without its target.
+    private static final int FROM_RAX = 0xc0;
+
+    private static final int FROM_RDX = 0xd0;
+
     private static final Pattern JOIN_INTO_RAX = Pattern.compile("480[19]d0");
     private static final Pattern JOIN_INTO_RDX = Pattern.compile("480[19]c2");
 
@@ -59,9 +68,24 @@ record Rdtsc(int at, int size, int shift, Load load) {
                 return Optional.of(new Rdtsc(at, size, shift, load(code, at + size, shift)));
             }
         }
+        for (int copy = at + size; copy < at + 12; copy++) {
+            if (isShiftedCopy(code, copy) && X86Moves.keepRaxZero(code, at + size, copy)) {
+                return Optional.of(new Rdtsc(at, size, copy, Load.ZERO_IN_COPY));
+            }
+        }
         return at >= 3 && starts(code, at - 3, 0x0f, 0xae, 0xe8)
                 ? Optional.of(new Rdtsc(at, size, 0, Load.ZERO))
                 : Optional.empty();
+    }
+
+    /// Whether `mov REGISTER, rdx` is here, and `shl REGISTER, 32` follows.
+    private static boolean isShiftedCopy(byte[] code, int copy) {
+        int rex = code[copy] & 0xff;
+        int register = code[copy + 2] & 7;
+        return (rex == 0x48 || rex == 0x49)
+                && starts(code, copy + 1, 0x89, FROM_RDX | register)
+                && IntStream.range(copy + 3, copy + 32)
+                        .anyMatch(shift -> starts(code, shift, rex, 0xc1, 0xe0 | register, 0x20));
     }
 
     private static Load load(byte[] code, int afterReading, int shift) {
@@ -87,9 +111,12 @@ record Rdtsc(int at, int size, int shift, Load load) {
     /// @param hasCounter whether the program's `gs` leads to the simulated counter; otherwise it reads 0
     void replace(Tracee tracee, long base, boolean hasCounter) {
         tracee.write(base + at, Arrays.copyOf(CLEAR_RAX, size));
-        if (shift > 0) {
+        if (load == Load.ZERO_IN_COPY) {
+            long operands = base + upper + 2;
+            tracee.write(operands, (byte) (FROM_RAX | (tracee.memory().bytes(operands, 1)[0] & 7)));
+        } else if (upper > 0) {
             tracee.write(
-                    base + shift, HexFormat.of().parseHex((hasCounter ? load : Load.ZERO).code));
+                    base + upper, HexFormat.of().parseHex((hasCounter ? load : Load.ZERO).code));
         }
     }
 }

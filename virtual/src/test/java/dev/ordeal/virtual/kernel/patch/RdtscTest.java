@@ -21,6 +21,8 @@ final class RdtscTest {
         "rax loaded between, 0f31 4889c6 488b4508 48c1e220 4809d6, ZERO",
         "rax overwritten between, 0f31 4889c6 4889d8 48c1e220 4809d6, ZERO",
         "an unknown instruction between, 0f31 58 48c1e220, ZERO",
+        "a copy shifted, 0f31 4889d1 488b33 48c1e120 4809c1, ZERO_IN_COPY",
+        "a copy shifted after a call, 0f31 48894598 4989d4 e8aafcffff 4c29f8 4939c6 7e16 488b4d98 49c1e420, ZERO_IN_COPY",
         "no shift but a fence, 0faee8 0f31 c3, ZERO"
     })
     void theCounterIsLoadedOnlyWhereRaxIsStillZero(String name, String code, Rdtsc.Load load) {
@@ -32,8 +34,13 @@ final class RdtscTest {
         assertThat(readings("750f 31c0 803905 740e 48c1e220")).isEmpty();
     }
 
+    @Test
+    void aShiftOfAnotherRegisterThanTheCopyIsNoReading() {
+        assertThat(readings("0f31 4889d1 49c1e120")).isEmpty();
+    }
+
     private static List<Rdtsc> readings(String digits) {
-        return Code.of(HexFormat.of().parseHex(digits.replace(" ", "") + "90".repeat(32)))
+        return Code.of(HexFormat.of().parseHex(digits.replace(" ", "") + "90".repeat(48)))
                 .readings();
     }
 }
