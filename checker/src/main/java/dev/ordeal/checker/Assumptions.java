@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /// Checks that a run tested anything: enough operations succeeded, also [during the load][LoadAnswers], and every requested kind of fault took effect.
@@ -67,7 +68,7 @@ final class Assumptions {
         }
         // The simulator checks each step inside the nodes, also while they answer nobody.
         if (broken.isEmpty() && !run.checks().contains(Invariants.NAME)) {
-            new LoadAnswers(history).shortcoming().ifPresent(broken::add);
+            new LoadAnswers(history, checksOnlyProgress(run)).shortcoming().ifPresent(broken::add);
         }
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("operations", history.size());
@@ -102,6 +103,12 @@ final class Assumptions {
                         : new Verdict.Undecided(
                                 "the run proves nothing: %s (%s)".formatted(why, tested));
         return new Finding(NAME, verdict, details);
+    }
+
+    private static boolean checksOnlyProgress(RunRecord run) {
+        return run.ownChecks().isEmpty()
+                && run.checks().contains(OperationProgress.NAME)
+                && Set.of(OperationProgress.NAME, NodeFailures.NAME).containsAll(run.checks());
     }
 
     /// What a server said to a described operation of this kind: mostly its path or statement is wrong.

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /// Decides whether the system answered enough of the load to be tested by it. Operations before and after the load do not count. An
@@ -50,13 +51,15 @@ public final class LoadAnswers {
     private final Counts all = new Counts();
     private final Map<String, Counts> byKind = new TreeMap<>();
 
-    LoadAnswers(History history) {
+    /// @param onlyProgress whether no check looks at the answers, so that a recovery which outlasts the load leaves nothing untested
+    LoadAnswers(History history, boolean onlyProgress) {
         this.history = history;
         this.outages = outages(history);
         long began = history.enteredNanos(RunPhase.LOAD);
         long ended = history.enteredNanos(RunPhase.HEAL);
+        long countedUntil = onlyProgress ? startOfLongOutage(began, ended).orElse(ended) : ended;
         for (Operation operation : history.operations()) {
-            if (operation.invokedNanos() >= began && operation.invokedNanos() < ended) {
+            if (operation.invokedNanos() >= began && operation.invokedNanos() < countedUntil) {
                 count(operation, all);
                 count(operation, byKind.computeIfAbsent(operation.f(), first -> new Counts()));
             }
@@ -81,6 +84,29 @@ public final class LoadAnswers {
                                 struck.timeNanos(),
                                 recovered.getOrDefault(struck.fault().strike(), Long.MAX_VALUE)))
                 .toList();
+    }
+
+    /// When the fault struck after which nothing was answered until well after healing; empty if there is none, if the load had no answer
+    /// before it, or if the system never recovered.
+    private OptionalLong startOfLongOutage(long loadNanos, long healedNanos) {
+        long lastAnswerNanos = 0;
+        boolean hasFailedLate = false;
+        for (Operation operation : history.operations()) {
+            if (!OperationProgress.isAnswered(operation)) {
+                hasFailedLate |= operation.invokedNanos() > healedNanos + RECOVERY_NANOS;
+            } else if (operation.invokedNanos() < healedNanos) {
+                lastAnswerNanos = operation.invokedNanos();
+            } else {
+                return hasFailedLate && lastAnswerNanos >= loadNanos
+                        ? firstFaultAfter(lastAnswerNanos)
+                        : OptionalLong.empty();
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    private OptionalLong firstFaultAfter(long nanos) {
+        return outages.stream().mapToLong(Outage::fromNanos).filter(from -> from > nanos).min();
     }
 
     private void count(Operation operation, Counts counts) {

@@ -210,9 +210,9 @@ final class ApplicationChecksTest {
         assertThat(verdict(NodeFailures.NAME)).isInstanceOf(Verdict.Violated.class);
     }
 
-    private Verdict assumptions() {
+    private Verdict assumptions(String... checks) {
         Expectations expected = new Expectations(List.of(), 1, 0, SECOND);
-        return Assumptions.check(new RunRecord(log.history(), List.of(), List.of(), expected))
+        return Assumptions.check(new RunRecord(log.history(), List.of(), List.of(checks), expected))
                 .verdict();
     }
 
@@ -245,6 +245,39 @@ final class ApplicationChecksTest {
         enter(RunPhase.HEAL);
         ok("get", "k1");
         assertThat(assumptions().sentence()).contains(sentence);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a lease that expires, 1, 5, true, nodes, valid",
+        "a check of the data, 1, 5, true, no order is lost, undecided",
+        "no answer before the fault, 0, 5, true, nodes, undecided",
+        "failures only under load, 1, 0, true, nodes, undecided",
+        "no recovery, 1, 5, false, nodes, undecided"
+    })
+    void anOutageThatOutlastsTheLoadTestsOnlyProgress(
+            String name,
+            int answered,
+            int failedAfterHealing,
+            boolean recovers,
+            String check,
+            String verdict) {
+        NemesisEvent.FaultRef kill = new NemesisEvent.FaultRef(1, "kill", "kill");
+        ok("work", "k1");
+        enter(RunPhase.LOAD);
+        for (int i = 0; i < answered; i++) {
+            ok("work", "k1");
+        }
+        log.nemesis(
+                new NemesisEvent.FaultInjected(++now, kill, List.of("api"), List.of(), List.of()));
+        log.nemesis(new NemesisEvent.FaultLifted(++now, kill, List.of("api")));
+        fails("work", "HTTP 503", 100);
+        enter(RunPhase.HEAL);
+        fails("work", "HTTP 503", failedAfterHealing);
+        if (recovers) {
+            ok("work", "k1");
+        }
+        assertThat(assumptions(OperationProgress.NAME, check).label()).as(name).isEqualTo(verdict);
     }
 
     @Test
