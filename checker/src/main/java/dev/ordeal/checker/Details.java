@@ -72,6 +72,12 @@ public record Details(
         return new Details(model, engines, time, keys, overlooked, figures, warnings, other);
     }
 
+    Details withFigure(String name, Object value) {
+        Map<String, Object> more = new LinkedHashMap<>(figures);
+        more.put(name, value);
+        return new Details(model, engines, time, keys, overlooked, more, warnings, reason);
+    }
+
     Details withWarnings(List<String> others) {
         return new Details(model, engines, time, keys, overlooked, figures, others, reason);
     }

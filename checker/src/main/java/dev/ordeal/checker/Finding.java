@@ -84,6 +84,25 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
         return new Finding(check, verdict, rules, details.withWarnings(warnings));
     }
 
+    /// The same finding in other words.
+    @Internal
+    public Finding withSentence(String sentence) {
+        Verdict reworded =
+                switch (verdict) {
+                    case Verdict.Valid valid -> new Verdict.Valid(sentence, valid.witnesses());
+                    case Verdict.Violated violated ->
+                            new Verdict.Violated(sentence, violated.evidence());
+                    case Verdict.Undecided undecided ->
+                            new Verdict.Undecided(sentence, undecided.progress());
+                };
+        return new Finding(check, reworded, rules, details);
+    }
+
+    @Internal
+    public Finding withFigure(String name, Object value) {
+        return new Finding(check, verdict, rules, details.withFigure(name, value));
+    }
+
     Finding with(Verdict other) {
         return new Finding(check, other, rules, details.withReason(null));
     }

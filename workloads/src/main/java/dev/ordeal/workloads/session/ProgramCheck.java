@@ -121,19 +121,8 @@ record ProgramCheck(CheckProgram program, Path history, ProgramWait time) implem
         String sentence =
                 "%s (note: the check was run again with the client's objects as JSON texts, as releases up to e6e91d45 wrote them, because it %s)"
                         .formatted(verdict.sentence(), crash(crashed));
-        if (verdict instanceof Verdict.Violated violated) {
-            return new Finding(
-                    name(),
-                    new Verdict.Violated(sentence, violated.evidence()),
-                    finding.rules(),
-                    finding.details());
-        }
-        if (verdict instanceof Verdict.Undecided undecided) {
-            return new Finding(
-                    name(),
-                    new Verdict.Undecided(sentence, undecided.progress()),
-                    finding.rules(),
-                    finding.details());
+        if (!(verdict instanceof Verdict.Valid)) {
+            return finding.withSentence(sentence);
         }
         if (mayBeViolation(crashed)) {
             return undecided(crash(crashed));

@@ -56,7 +56,7 @@ record ProgramWait(
         Finding finding = late.finding(program.name(), counted, mayBeLate);
         if (finding.verdict() instanceof Verdict.Violated violated) {
             return earlier.hasPassed() && mayBeLate.test(violated.evidence().getFirst())
-                    ? withHintAtExpiry(finding, violated)
+                    ? withHintAtExpiry(finding)
                     : finding;
         }
         return suspicious
@@ -91,15 +91,10 @@ record ProgramWait(
                         + " (the check passed soon after healing: if expired data cannot cause this, print it as JSON with  \"wait\": false)");
     }
 
-    private Finding withHintAtExpiry(Finding finding, Verdict.Violated violated) {
-        String sentence =
+    private Finding withHintAtExpiry(Finding finding) {
+        return finding.withSentence(
                 "%s (the check passed at an earlier read: if data may expire, write  %s)"
-                        .formatted(violated.sentence(), line(false));
-        return new Finding(
-                finding.check(),
-                new Verdict.Violated(sentence, violated.evidence()),
-                finding.rules(),
-                finding.details());
+                        .formatted(finding.verdict().sentence(), line(false)));
     }
 
     /// The check as the description must have it.

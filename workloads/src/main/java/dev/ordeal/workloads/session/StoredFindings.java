@@ -1,18 +1,15 @@
 package dev.ordeal.workloads.session;
 
-import dev.ordeal.checker.Details;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.UndecidedReason;
-import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.results.record.RunDirectory;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -70,28 +67,8 @@ public final class StoredFindings {
     }
 
     private static Finding marked(Finding stored, String why) {
-        Details details = stored.details();
-        Map<String, Object> figures = new LinkedHashMap<>(details.figures());
-        String sentence =
-                stored.verdict().sentence() + (figures.put(MARK, why) == null ? SUFFIX : "");
-        Verdict verdict =
-                switch (stored.verdict()) {
-                    case Verdict.Violated violated ->
-                            new Verdict.Violated(sentence, violated.evidence());
-                    case Verdict.Valid valid -> new Verdict.Valid(sentence, valid.witnesses());
-                    case Verdict.Undecided undecided -> undecided;
-                };
-        return new Finding(
-                stored.check(),
-                verdict,
-                stored.rules(),
-                new Details(
-                        details.model(),
-                        details.engines(),
-                        details.time(),
-                        details.keys(),
-                        details.overlooked(),
-                        figures));
+        String suffix = stored.details().figures().containsKey(MARK) ? "" : SUFFIX;
+        return stored.withSentence(stored.verdict().sentence() + suffix).withFigure(MARK, why);
     }
 
     /// For each kept finding, why its check was not run.
