@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.session;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Finding;
@@ -125,38 +127,40 @@ public record JudgedRun(
         if (page != null) {
             Folders.write(page, HtmlReport.of(reported));
         }
-        List<String> notes = new ArrayList<>(facts.reservations());
-        notes.addAll(run.history().notes());
-        StringBuilder text = new StringBuilder(reported.text());
-        LateWork.noteIn(run.history())
-                .ifPresent(note -> {
-                    notes.add(note);
-                    text.append("Note: ").append(note).append('\n');
-                });
-        logLevelNote(run.history())
-                .ifPresent(note -> {
-                    notes.add(note);
-                    text.append("Note: ").append(note).append('\n');
-                });
+        List<String> remarks = remarks(directory, facts, run.history());
+        String text =
+                reported.text() + remarks.stream().map(JudgedRun::noteLine).collect(joining());
+        return new JudgedRun(
+                reported.judgement(),
+                run.history().size(),
+                Stream.of(facts.reservations(), run.history().notes(), remarks)
+                        .flatMap(List::stream)
+                        .toList(),
+                text,
+                judgement.violated().isEmpty() ? text : reported.brief(),
+                reported.story(),
+                directory.report());
+    }
+
+    /// The notes that the text of the report does not have.
+    private static List<String> remarks(RunDirectory directory, RunFacts facts, History history) {
+        List<String> remarks = new ArrayList<>();
+        LateWork.noteIn(history).ifPresent(remarks::add);
+        logLevelNote(history).ifPresent(remarks::add);
         if (!facts.ofSearch()) {
             directory
                     .expected()
                     .forEach((what, happened) -> {
                         if (!happened) {
-                            String note = "never in this run: " + Printable.line(what);
-                            notes.add(note);
-                            text.append("Note: ").append(note).append('\n');
+                            remarks.add("never in this run: " + Printable.line(what));
                         }
                     });
         }
-        return new JudgedRun(
-                reported.judgement(),
-                run.history().size(),
-                List.copyOf(notes),
-                text.toString(),
-                judgement.violated().isEmpty() ? text.toString() : reported.brief(),
-                reported.story(),
-                directory.report());
+        return remarks;
+    }
+
+    private static String noteLine(String note) {
+        return "Note: " + note + "\n";
     }
 
     /// A run with a planted bug that did not show says nothing about the test, so it is not valid.
@@ -232,8 +236,8 @@ public record JudgedRun(
                 judgement,
                 operations,
                 Stream.concat(notes.stream(), Stream.of(note)).toList(),
-                text + "Note: " + note + "\n",
-                brief + "Note: " + note + "\n",
+                text + noteLine(note),
+                brief + noteLine(note),
                 story,
                 report);
     }
