@@ -2,7 +2,6 @@ package dev.ordeal.workloads.execute;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
-import dev.ordeal.nemesis.cluster.UserCache;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.session.LiveClusters;
 import java.util.List;
@@ -15,7 +14,6 @@ final class Preparation {
     ///
     /// @throws ClusterException if it fails, or is cancelled
     static List<String> run(ClusterKind kind, ClusterSpec spec, Cancellation cancellation) {
-        UserCache.markInUse();
         Cancellation.Registration stop = cancellation.onCancel(Thread.currentThread()::interrupt);
         try (stop) {
             return LiveClusters.options(kind, spec);

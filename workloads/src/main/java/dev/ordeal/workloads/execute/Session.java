@@ -8,7 +8,6 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Drive;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.cluster.UserCache;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.Systems;
@@ -289,7 +288,6 @@ public final class Session {
     }
 
     Cluster createCluster(EventLoop loop) {
-        UserCache.markInUse();
         ClusterSpec spec = clusterSpec();
         system = spec.system();
         return LiveClusters.create(scenario.spec().cluster(), spec, loop);

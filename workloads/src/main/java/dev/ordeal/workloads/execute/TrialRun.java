@@ -5,7 +5,6 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
-import dev.ordeal.nemesis.cluster.UserCache;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -63,7 +62,6 @@ public final class TrialRun {
         if (plan.spec().cluster().isVirtual()) {
             return inVirtualTime(plan, spec, nodes, history, cancellation);
         }
-        UserCache.markInUse();
         EventLoop loop = new EventLoop();
         Runnable interrupt =
                 () -> {

@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LiveCluster;
+import dev.ordeal.nemesis.cluster.UserCache;
 import dev.ordeal.nemesis.docker.DockerCluster;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
@@ -40,6 +41,10 @@ public final class LiveClusters {
     private LiveClusters() {}
 
     public static LiveCluster create(ClusterKind kind, ClusterSpec spec, EventLoop loop) {
+        // A virtual cluster is created inside its simulation, after its options were asked for.
+        if (kind.isRealTime()) {
+            UserCache.markInUse();
+        }
         return switch (kind) {
             case SIM ->
                     throw new IllegalArgumentException("simulated nodes do not run in real time");
@@ -56,6 +61,7 @@ public final class LiveClusters {
 
     /// The options of the JVM in which such a cluster runs in virtual time.
     public static List<String> options(ClusterKind kind, ClusterSpec spec) {
+        UserCache.markInUse();
         return kind == ClusterKind.JVM ? JvmCluster.options(spec) : LinuxCluster.options(spec);
     }
 
