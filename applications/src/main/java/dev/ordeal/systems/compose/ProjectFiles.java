@@ -1,5 +1,6 @@
 package dev.ordeal.systems.compose;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -22,6 +23,18 @@ public final class ProjectFiles {
                     "docker-compose.override.yaml");
 
     private ProjectFiles() {}
+
+    /// The file that a mount names: it resolves the links of the part of the path that exists.
+    public static Path withoutLinks(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException missing) {
+            Path parent = path.getParent();
+            return parent == null
+                    ? path
+                    : withoutLinks(parent).resolve(path.getFileName()).normalize();
+        }
+    }
 
     /// The user's variables, and those of the directory's `.env` that they lack.
     ///

@@ -172,16 +172,9 @@ record ServiceMount(
 
     /// The same for all mounts of the same files; empty if each container has its own.
     String sharedAs() {
-        return source == null ? volume : withoutLinks(source.toAbsolutePath()).toString();
-    }
-
-    private static Path withoutLinks(Path path) {
-        try {
-            return path.toRealPath();
-        } catch (IOException missing) {
-            Path parent = path.getParent();
-            return parent == null ? path : withoutLinks(parent).resolve(path.getFileName());
-        }
+        return source == null
+                ? volume
+                : ProjectFiles.withoutLinks(source.toAbsolutePath()).toString();
     }
 
     /// Adds a mount for a directory of `compose.writable`, with the files that the other mounts or the image have there.

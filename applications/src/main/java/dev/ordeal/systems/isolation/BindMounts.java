@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.cluster.ResultsDirectories;
+import dev.ordeal.systems.compose.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -35,20 +36,6 @@ final class BindMounts {
             Pattern.compile("/|/var|(/var)?/run(/.*)?|/dev(?!/shm)(/.*)?");
 
     private static final Pattern OF_KERNEL = Pattern.compile("/(proc|sys|var/lib/docker)(/.*)?");
-
-    /// Where the copies go.
-    interface Copier {
-        /// Copies a directory, which need not exist, into a new volume, and returns the volume's name.
-        ///
-        /// @param skipped directories in it that stay empty
-        /// @param required directories in it that the copy must have
-        String toVolume(Path directory, List<Path> skipped, List<Path> required) throws IOException;
-
-        /// The directory of a volume on the engine's machine.
-        Path mountPoint(String volume) throws IOException;
-
-        Path copyOf(Path file) throws IOException;
-    }
 
     /// The entry with this index in the `volumes` of a service.
     private record Bind(String service, ArrayNode entries, int index, Mount mount, Path source) {
@@ -137,7 +124,7 @@ final class BindMounts {
                                                 entries,
                                                 i,
                                                 mount,
-                                                SharedResources.withoutLinks(
+                                                ProjectFiles.withoutLinks(
                                                         directory.resolve(
                                                                 ProjectModel.unescaped(source))));
                                 if (!mount.isBind()) {
@@ -250,7 +237,7 @@ final class BindMounts {
     /// Makes the copies, and mounts them in place of the originals.
     ///
     /// @param labels for the volumes that Compose creates
-    void copy(Copier copier, Map<String, String> labels) throws IOException {
+    void copy(EngineCopier copier, Map<String, String> labels) throws IOException {
         Map<Path, Path> fileCopies = new HashMap<>();
         for (Bind bind : files) {
             if (!fileCopies.containsKey(bind.source)) {

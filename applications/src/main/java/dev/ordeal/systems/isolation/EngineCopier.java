@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Copies directories into volumes with `docker cp`, through containers that never start. The original is mounted read-only. This
 /// keeps owners and modes, and needs no program in any image.
-final class EngineCopier implements BindMounts.Copier {
+final class EngineCopier {
     private static final String EMPTY_IMAGE = BuiltImages.REPOSITORY + ":empty";
     private static final int EMPTY_TAR_BYTES = 1024;
 
@@ -30,17 +30,18 @@ final class EngineCopier implements BindMounts.Copier {
         this.resources = resources;
     }
 
-    @Override
-    public Path copyOf(Path file) throws IOException {
+    Path copyOf(Path file) throws IOException {
         return Files.copy(
                 file,
                 resources.directory().resolve("file-" + ++copies),
                 StandardCopyOption.COPY_ATTRIBUTES);
     }
 
-    @Override
-    public String toVolume(Path directory, List<Path> skipped, List<Path> required)
-            throws IOException {
+    /// Copies a directory, which need not exist, into a new volume, and returns the volume's name.
+    ///
+    /// @param skipped directories in it that stay empty
+    /// @param required directories in it that the copy must have
+    String toVolume(Path directory, List<Path> skipped, List<Path> required) throws IOException {
         String volume = resources.name() + "-copy-" + ++copies;
         var unused = DockerCommand.run(labelled(List.of("volume", "create"), List.of(volume)));
         String target =
@@ -127,8 +128,8 @@ final class EngineCopier implements BindMounts.Copier {
         }
     }
 
-    @Override
-    public Path mountPoint(String volume) throws IOException {
+    /// The directory of a volume on the engine's machine.
+    Path mountPoint(String volume) throws IOException {
         return Path.of(
                 DockerCommand.run("volume", "inspect", "--format", "{{.Mountpoint}}", volume));
     }

@@ -3,11 +3,9 @@ package dev.ordeal.systems.isolation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.InvalidSystemException;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +16,7 @@ import java.util.regex.Pattern;
 /// Publishes the ports of a project at free ports of 127.0.0.1. A port stays as the compose file has it if a program calls it by its number,
 /// because that program would otherwise reach the user's own stack.
 final class HostPorts {
-    private static final int CONNECT_MILLIS = 300;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(300);
     private static final Pattern FROM_HOST =
             Pattern.compile("(?:localhost|127\\.0\\.0\\.1)\\W{1,4}(?:port=)?(\\d{2,5})\\b");
     private static final Pattern FROM_CONTAINER =
@@ -73,11 +71,7 @@ final class HostPorts {
     }
 
     private static void requireFree(String port, String caller) {
-        try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(port)),
-                    CONNECT_MILLIS);
-        } catch (IOException nothingListens) {
+        if (!new Address("127.0.0.1", Integer.parseInt(port)).accepts(CONNECT_TIMEOUT)) {
             return;
         }
         throw new InvalidSystemException(

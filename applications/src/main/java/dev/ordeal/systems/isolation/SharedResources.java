@@ -1,7 +1,7 @@
 package dev.ordeal.systems.isolation;
 
 import dev.ordeal.nemesis.system.InvalidSystemException;
-import java.io.IOException;
+import dev.ordeal.systems.compose.ProjectFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,7 +33,8 @@ final class SharedResources {
                 .map(name ->
                         name.replaceFirst(
                                 "^~", Matcher.quoteReplacement(System.getProperty("user.home"))))
-                .anyMatch(name -> withoutLinks(directory.resolve(name)).equals(source));
+                .anyMatch(
+                        name -> ProjectFiles.withoutLinks(directory.resolve(name)).equals(source));
     }
 
     /// Refuses the project, unless the description shares this resource.
@@ -62,17 +63,5 @@ final class SharedResources {
                                         Stream.concat(allowed.stream(), refusals.keySet().stream())
                                                 .toList())));
         throw new InvalidSystemException(lines);
-    }
-
-    /// Resolves the links of the part of a path that exists.
-    static Path withoutLinks(Path path) {
-        try {
-            return path.toRealPath();
-        } catch (IOException missing) {
-            Path parent = path.getParent();
-            return parent == null
-                    ? path
-                    : withoutLinks(parent).resolve(path.getFileName()).normalize();
-        }
     }
 }

@@ -9,9 +9,8 @@ import dev.ordeal.systems.compose.ComposeFile;
 import dev.ordeal.systems.isolation.DockerCommand;
 import dev.ordeal.systems.isolation.EngineProject;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +25,7 @@ import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 
 /// The nodes of a compose file, which run on the user's engine in [a project of their own][EngineProject].
 final class ComposedNodes extends ForeignNodes {
-    private static final int CONNECT_MILLIS = 300;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(300);
 
     private final ComposeSection section;
     private final Path description;
@@ -166,20 +165,11 @@ final class ComposedNodes extends ForeignNodes {
     Address address(String service, int port) throws IOException {
         Address inside = new Address(service, port);
         Address address = reachedAt.get(inside);
-        if (address == null || !accepts(address)) {
+        if (address == null || !address.accepts(CONNECT_TIMEOUT)) {
             address = lookUp(service, port);
             reachedAt.put(inside, address);
         }
         return address;
-    }
-
-    private static boolean accepts(Address address) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     /// Where the port is published, or else at the container's own address, which a Linux host reaches.

@@ -1,9 +1,6 @@
 package dev.ordeal.nemesis.system;
 
 import dev.ordeal.nemesis.NodeId;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -82,14 +79,6 @@ public record Placement(
 
     /// Whether something accepts connections at the node's port.
     public boolean accepts(String port, Duration timeout) {
-        Address address = address(port);
-        try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(address.host(), address.port()),
-                    Math.max(1, Math.toIntExact(timeout.toMillis())));
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
+        return address(port).accepts(timeout);
     }
 }
