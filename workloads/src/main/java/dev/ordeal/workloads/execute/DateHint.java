@@ -19,8 +19,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -33,13 +35,20 @@ final class DateHint {
     private static final Pattern CERTIFICATE =
             Pattern.compile("(?i).*\\.(pem|crt|cer|cert|p12|pfx|jks)");
 
+    private record Query(Path description, LocalDate date) {}
+
+    /// Many tries of a search may fail to start.
+    private static final Map<Query, Optional<Path>> NEWER_FILES = new ConcurrentHashMap<>();
+
     private DateHint() {}
 
     /// Adds the hint to a failure if the project has a file that is newer than the date of the run.
     static String addTo(String failure, Scenario plan) {
         LocalDate date = plan.rules().date();
         return RunOrigin.descriptionOf(plan.spec())
-                .flatMap(description -> newerFile(description, World.startOf(date)))
+                .flatMap(description ->
+                        NEWER_FILES.computeIfAbsent(
+                                new Query(description, date), DateHint::newerFile))
                 .map(file ->
                         "%s%sthe run starts on %s, but %s is newer. If a certificate or token is not yet valid, add  date: %s  to the description"
                                 .formatted(
@@ -52,9 +61,10 @@ final class DateHint {
     }
 
     /// Prefers a certificate, and then the newest file.
-    private static Optional<Path> newerFile(Path description, Instant start) {
+    private static Optional<Path> newerFile(Query query) {
+        Instant start = World.startOf(query.date);
         Deque<File> unvisited = new ArrayDeque<>();
-        directories(description).forEach(directory -> unvisited.add(directory.toFile()));
+        directories(query.description).forEach(directory -> unvisited.add(directory.toFile()));
         List<File> newer = new ArrayList<>();
         for (int visited = 0; visited < MAX_FILES && !unvisited.isEmpty(); visited++) {
             File file = unvisited.removeFirst();

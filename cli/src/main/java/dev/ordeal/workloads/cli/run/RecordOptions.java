@@ -147,11 +147,10 @@ final class RecordOptions {
                 out().flush();
             }
             return judged.exitCode();
-        } catch (WrongArgument e) {
-            throw e; // Nothing was started.
         } catch (RuntimeException e) {
-            if (Failure.unwrapped(e) instanceof InvalidSystemException invalid) {
-                throw new WrongArgument(invalid);
+            if (e instanceof WrongArgument
+                    || Failure.unwrapped(e) instanceof InvalidSystemException) {
+                throw e; // Main reports a mistake of the user.
             }
             // If nothing was started, the folder with the log is gone.
             Path log = session.directory().toolLog();
