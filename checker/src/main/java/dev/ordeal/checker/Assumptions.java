@@ -17,6 +17,9 @@ import java.util.stream.IntStream;
 final class Assumptions {
     static final String NAME = "assumptions";
 
+    /// So many operations of a kind may all be lost to the faults of their episodes.
+    private static final int FEW_IN_EPISODES = 5;
+
     private Assumptions() {}
 
     static Finding check(RunRecord run) {
@@ -41,14 +44,20 @@ final class Assumptions {
         int completed = succeeded + refused;
         FaultCounts faults = FaultCounts.of(history);
         List<String> broken = new ArrayList<>();
+        // Each episode says whether its own fault came, and one with a few requests is a test.
+        List<EpisodeRecord> episodes = EpisodeRecord.allIn(history);
+        boolean hasStruckEpisode = episodes.stream().anyMatch(EpisodeRecord::reached);
         for (String kind : expectations.faults()) {
             // Without operations, nothing else matters.
-            if (history.size() > 0 && !faults.isEffective(kind)) {
+            if (history.size() > 0 && !faults.isEffective(kind) && !hasStruckEpisode) {
                 String why = faults.sentence(kind);
                 broken.add("%s was requested, but never took effect (%s)".formatted(kind, why));
             }
         }
-        int minimum = expectations.minimumOperations();
+        int minimum =
+                episodes.isEmpty()
+                        ? expectations.minimumOperations()
+                        : Math.min(1, expectations.minimumOperations());
         if (history.size() == 0) {
             broken.add("there is no operation in the history");
         } else if (completed < minimum) {
@@ -57,7 +66,7 @@ final class Assumptions {
                             .formatted(completed, minimum));
         }
         for (int f = 0; minimum > 0 && f < all.length; f++) {
-            if (all[f] > 0 && ok[f] == 0) {
+            if (all[f] > (episodes.isEmpty() ? 0 : FEW_IN_EPISODES) && ok[f] == 0) {
                 Object name = history.names().get(f);
                 boolean optional = "cas".equals(name);
                 String lacking =

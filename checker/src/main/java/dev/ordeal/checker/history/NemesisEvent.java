@@ -112,10 +112,13 @@ public sealed interface NemesisEvent {
         public String sentence() {
             List<String> parts = new ArrayList<>();
             if (!reason.equals(ON_TIME)) {
+                // A load of episodes has no planned length.
+                String stopped =
+                        plannedNanos == lastedNanos
+                                ? "the load was stopped after %.1f s (%3$s)"
+                                : "the load was stopped after %.1f of %.1f s (%s)";
                 String lasted =
-                        isEarly()
-                                ? "the load was stopped after %.1f of %.1f s (%s)"
-                                : "the load lasted %.1f s instead of %.1f s: %s";
+                        isEarly() ? stopped : "the load lasted %.1f s instead of %.1f s: %s";
                 double planned = plannedNanos / 1e9;
                 parts.add(String.format(Locale.ROOT, lasted, lastedNanos / 1e9, planned, reason));
             }

@@ -33,7 +33,7 @@ final class MaskedRegression {
 
     /// These parts of a plan do not work if they are masked.
     static void requireNoneIn(Scenario plan) {
-        for (Strike strike : plan.plan().strikes()) {
+        for (Strike strike : plan.strikes()) {
             if (strike.trigger() != null
                     && strike.trigger().event().startsWith("log ")
                     && hasSecret(strike.trigger().event())) {

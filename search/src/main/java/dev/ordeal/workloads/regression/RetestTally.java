@@ -199,7 +199,7 @@ final class RetestTally {
         if (!missing.isEmpty()
                 || (injectedFaults.isEmpty()
                         && regression.roles().equals(Roles.UNKNOWN)
-                        && !regression.plan().plan().strikes().isEmpty())) {
+                        && !regression.plan().strikes().isEmpty())) {
             return Optional.of(
                     "no try could inject %s: the event or the leader that the plan waits for never came"
                             .formatted(

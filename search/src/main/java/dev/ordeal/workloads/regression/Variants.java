@@ -87,7 +87,7 @@ final class Variants implements PlanSource {
         if (rng.percent(RETARGET_PERCENT)) {
             variant =
                     variant.withStrikes(
-                            variant.plan().strikes().stream()
+                            variant.strikes().stream()
                                     .map(strike -> retargeted(strike, rng))
                                     .toList());
         }
@@ -118,7 +118,7 @@ final class Variants implements PlanSource {
         }
         return widened.withArrivals(arrivals)
                 .withStrikes(
-                        finding.plan().strikes().stream()
+                        finding.strikes().stream()
                                 .map(strike -> NodeNames.renamed(aimed(strike), moves))
                                 .toList());
     }

@@ -69,7 +69,7 @@ public final class ChanceShrinker {
         // A violation that was slow to come needs more patience.
         triesOfEach = Math.min(TRIES, runs + 1);
         shorten();
-        leaveOut(best.plan().strikes(), Scenario::withStrikes);
+        leaveOut(best.strikes(), Scenario::withStrikes);
         endAfterLastStrike();
         leaveOut(keys(best), ChanceShrinker::withKeys);
         fewerClients();
@@ -128,7 +128,7 @@ public final class ChanceShrinker {
     }
 
     private void endAfterLastStrike() {
-        long end = best.plan().strikes().stream().mapToLong(Strike::endNanos).max().orElse(0);
+        long end = best.strikes().stream().mapToLong(Strike::endNanos).max().orElse(0);
         takeShorter(LongStream.of(end + 1_000 * MILLI));
     }
 

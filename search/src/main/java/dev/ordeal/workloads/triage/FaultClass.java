@@ -48,7 +48,7 @@ public enum FaultClass {
     static List<FaultClass> allIn(Scenario plan) {
         return Stream.of(
                         Stream.of(NONE),
-                        plan.plan().strikes().stream().map(strike -> of(strike.fault())),
+                        plan.strikes().stream().map(strike -> of(strike.fault())),
                         plan.deliveries().stream().map(delivery -> DELAY))
                 .flatMap(classes -> classes)
                 .distinct()

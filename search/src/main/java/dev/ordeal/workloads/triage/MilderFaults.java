@@ -59,7 +59,7 @@ record MilderFaults(Scenario plan, List<Fault> tolerated) {
         return services.stream()
                 .map(service ->
                         plan.withStrikes(
-                                plan.plan().strikes().stream()
+                                plan.strikes().stream()
                                         .flatMap(strike ->
                                                 FaultClass.of(strike.fault()) == harshest
                                                         ? aimedAt(service, strike).stream()
@@ -90,7 +90,7 @@ record MilderFaults(Scenario plan, List<Fault> tolerated) {
 
     private Scenario limitedTo(FaultClass limit, Function<Strike, Optional<Strike>> replacement) {
         return plan.withStrikes(
-                plan.plan().strikes().stream()
+                plan.strikes().stream()
                         .flatMap(strike ->
                                 FaultClass.of(strike.fault()).isAtMost(limit)
                                         ? Stream.of(strike)

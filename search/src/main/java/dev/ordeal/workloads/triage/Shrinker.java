@@ -204,7 +204,7 @@ final class Shrinker {
     }
 
     private void milderFaults() {
-        if (!isSimulated && best.plan().strikes().size() == strikesAtMilderFaults) {
+        if (!isSimulated && best.strikes().size() == strikesAtMilderFaults) {
             return;
         }
         List<Scenario> variants;
@@ -218,7 +218,7 @@ final class Shrinker {
                                             .map(plan -> plan.withSeed(plan.spec().seed() + more)))
                             .toList();
         } while (take(variants).isPresent() || takeOneVictim());
-        strikesAtMilderFaults = best.plan().strikes().size();
+        strikesAtMilderFaults = best.strikes().size();
         knowsFaults |= strikesAtMilderFaults <= 1 && !candidates.over();
     }
 
@@ -238,8 +238,8 @@ final class Shrinker {
     }
 
     private void strikes() {
-        leaveOut(best.plan().strikes(), Scenario::withStrikes);
-        if (best.plan().strikes().size() > FEW_STRIKES) {
+        leaveOut(best.strikes(), Scenario::withStrikes);
+        if (best.strikes().size() > FEW_STRIKES) {
             DeltaDebugging.Test<Strike> test =
                     lists -> {
                         var all = lists.stream().flatMap(this::withStrikesAndOtherSeeds).toList();
@@ -248,7 +248,7 @@ final class Shrinker {
                         int each = all.size() / lists.size();
                         return found.isEmpty() ? found : OptionalInt.of(found.getAsInt() / each);
                     };
-            DeltaDebugging.minimize(best.plan().strikes(), test);
+            DeltaDebugging.minimize(best.strikes(), test);
             fixStrikes();
         }
     }
@@ -299,7 +299,7 @@ final class Shrinker {
         List<Disturbance> figures = disturbances();
         boolean disturbed =
                 figures.stream().anyMatch(Disturbance::isOfMessages)
-                        || best.plan().strikes().stream().anyMatch(Shrinker::disturbsMessages);
+                        || best.strikes().stream().anyMatch(Shrinker::disturbsMessages);
         if (!isSimulated || !disturbed || candidates.over()) {
             return false;
         }
@@ -336,7 +336,7 @@ final class Shrinker {
     /// that may overtake each other, and with those strikes.
     private Stream<Scenario> singledOut(
             Scenario scenario, List<Disturbance> rest, List<Delivery> deliveries) {
-        List<Strike> strikes = scenario.plan().strikes();
+        List<Strike> strikes = scenario.strikes();
         List<Strike> others = strikes.stream().filter(strike -> !disturbsMessages(strike)).toList();
         List<Disturbance> disorder = new ArrayList<>(rest);
         disorder.add(Disturbance.disorder());
@@ -394,7 +394,7 @@ final class Shrinker {
     private static Stream<Scenario> onNodes(
             Scenario scenario, int nodes, UnaryOperator<Strike> change) {
         try {
-            List<Strike> strikes = scenario.plan().strikes().stream().map(change).toList();
+            List<Strike> strikes = scenario.strikes().stream().map(change).toList();
             return withOtherSeeds(scenario.withStrikes(strikes).withNodes(nodes));
         } catch (IllegalArgumentException e) {
             return Stream.of();
@@ -447,9 +447,9 @@ final class Shrinker {
     }
 
     private void durations() {
-        for (int place = 0; place < best.plan().strikes().size(); place++) {
+        for (int place = 0; place < best.strikes().size(); place++) {
             int at = place;
-            List<Strike> strikes = best.plan().strikes();
+            List<Strike> strikes = best.strikes();
             long duration = strikes.get(at).durationNanos();
             take(
                     LongStream.of(MILLI, duration / 8, duration / 4, duration / 2)

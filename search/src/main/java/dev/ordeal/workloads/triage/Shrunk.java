@@ -33,7 +33,7 @@ public record Shrunk(Violation violation, Outcome outcome, int runs, End end, bo
     }
 
     public int strikes() {
-        return scenario().plan().strikes().size();
+        return scenario().strikes().size();
     }
 
     /// The number of operations of the load, without demands and final reads.

@@ -41,8 +41,7 @@ final class Victims {
 
     private static Stream<Strike> strikes(Scenario plan, FaultClass ofClass) {
         return ofClass.hasVictims() && plan.spec().services().all().size() > 1
-                ? plan.plan().strikes().stream()
-                        .filter(strike -> FaultClass.of(strike.fault()) == ofClass)
+                ? plan.strikes().stream().filter(strike -> FaultClass.of(strike.fault()) == ofClass)
                 : Stream.empty();
     }
 

@@ -94,7 +94,7 @@ public record Outcome(
         return new Outcome(
                 record,
                 judgement,
-                plan.plan().strikes(),
+                plan.strikes(),
                 Coverage.of(record.history()),
                 record.history().endNanos(),
                 Trace.NONE,

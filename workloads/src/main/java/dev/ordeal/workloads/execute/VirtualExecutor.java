@@ -147,7 +147,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                         .map(event -> event.fault().id())
                         .collect(Collectors.toSet());
         List<Strike> strikes =
-                plan.plan().strikes().stream()
+                plan.strikes().stream()
                         .filter(strike -> strike.trigger() == null || struck.contains(strike.id()))
                         .toList();
         Outcome.Trace trace =

@@ -73,7 +73,7 @@ public final class PlanJson {
 
     /// The oldest version that this class reads. It has no field for the system, and other names for the arguments of operations.
     /// Version 3 has no retries, no limits of sessions and files, no stragglers, and no strikes that wait for a moment. Version 4 has no
-    /// kind of disk, no timing and no triggers. Version 5 has no rules, and lists all demands. Version 6 has no date, and
+    /// kind of disk, no timing and no triggers. Version 5 has no rules, and lists all demands. Version 6 has no date and no episodes, and
     /// its checks [read in another way][RunRules#hasLegacyReads].
     private static final int MIN_VERSION = 2;
 
@@ -109,6 +109,7 @@ public final class PlanJson {
                     .addMixIn(Strike.class, StrikeFields.class)
                     .addMixIn(Trigger.class, TriggerFields.class)
                     .addMixIn(Arrival.class, ArrivalFields.class)
+                    .addMixIn(Episode.class, EpisodeFields.class)
                     .addMixIn(Injection.class, Injections.class)
                     .addMixIn(Injection.Impaired.class, ImpairedFields.class)
                     .addMixIn(Operation.class, OperationFields.class)
@@ -143,6 +144,7 @@ public final class PlanJson {
             List<Delivery> deliveries,
             List<Strike> strikes,
             List<Arrival> arrivals,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Episode> episodes,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Operation> demands,
             @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL)
                     GeneratedDemands.@Nullable Generator generatedDemands,
@@ -180,6 +182,19 @@ public final class PlanJson {
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<Retry> retries();
+    }
+
+    /// The parts that an episode lacks are left out.
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    interface EpisodeFields {
+        @JsonSetter(nulls = Nulls.SET)
+        Episode.@Nullable Request first();
+
+        @JsonSetter(nulls = Nulls.SET)
+        Episode.@Nullable Disruption disruption();
+
+        @JsonSetter(nulls = Nulls.SET)
+        Episode.@Nullable Recovery recovery();
     }
 
     /// Writes the kind of an injection, which [#words] derives from its class name.
@@ -347,6 +362,7 @@ public final class PlanJson {
                         scenario.deliveries(),
                         plan.strikes(),
                         plan.arrivals(),
+                        plan.episodes(),
                         generator.isPresent() ? List.of() : plan.demands(),
                         generator.orElse(null),
                         plan.finalReads());
@@ -380,7 +396,8 @@ public final class PlanJson {
             PlanFile it = JSON.treeToValue(completed(json), PlanFile.class);
             Tuning tuning = SimulatedSystems.tuning(it.spec.system());
             Conditions conditions = ConditionsJson.read(it.conditions, tuning.getClass());
-            RunPlan plan = new RunPlan(it.arrivals, it.strikes, demands(it), it.finalReads);
+            RunPlan plan =
+                    new RunPlan(it.arrivals, it.strikes, demands(it), it.finalReads, it.episodes);
             return new Scenario(
                     it.spec, conditions, it.deliveries, plan, it.disk, it.timing, it.rules);
         } catch (JacksonException e) {
@@ -414,6 +431,7 @@ public final class PlanJson {
         complete(plan.path("arrivals"), "retries", JSON.createArrayNode());
         complete(plan.path("strikes"), "moment", NullNode.instance);
         complete(plan.path("strikes"), "trigger", NullNode.instance);
+        completeEpisodes(plan);
         plan.putIfAbsent("timing", NullNode.instance);
         if (plan.path("timing") instanceof ObjectNode timing) {
             timing.putIfAbsent("startsFast", timing.booleanNode(false));
@@ -454,7 +472,20 @@ public final class PlanJson {
         return plan;
     }
 
-    private static void complete(JsonNode list, String field, JsonNode value) {
+    private static void completeEpisodes(ObjectNode plan) {
+        plan.putIfAbsent("episodes", JSON.createArrayNode());
+        JsonNode episodes = plan.path("episodes");
+        complete(episodes, "purpose", TextNode.valueOf(""));
+        for (String part : List.of("first", "disruption", "recovery")) {
+            complete(episodes, part, NullNode.instance);
+        }
+        for (String part : List.of("before", "during", "after", "reads")) {
+            complete(episodes, part, JSON.createArrayNode());
+        }
+        complete(episodes.findValues("strike"), "trigger", NullNode.instance);
+    }
+
+    private static void complete(Iterable<JsonNode> list, String field, JsonNode value) {
         for (JsonNode each : list) {
             if (each instanceof ObjectNode fields) {
                 fields.putIfAbsent(field, value);

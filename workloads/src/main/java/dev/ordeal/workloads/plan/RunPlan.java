@@ -24,11 +24,13 @@ import java.util.stream.Stream;
 /// @param demands operations that test whether the cluster works, before the load and after healing; clients try them one after
 /// the other until the cluster has answered a change and a read
 /// @param finalReads a read of every key that the load uses
+/// @param episodes if there are any, the load ends with the last one
 public record RunPlan(
         List<Arrival> arrivals,
         List<Strike> strikes,
         List<Operation> demands,
-        List<Operation> finalReads) {
+        List<Operation> finalReads,
+        List<Episode> episodes) {
     private static final int ARRIVALS = 1;
     private static final int OPERATIONS = 2;
     private static final int STRIKES = 3;
@@ -47,6 +49,16 @@ public record RunPlan(
         strikes = List.copyOf(strikes);
         demands = demands instanceof GeneratedDemands ? demands : List.copyOf(demands);
         finalReads = List.copyOf(finalReads);
+        episodes = List.copyOf(episodes);
+    }
+
+    /// A plan without episodes.
+    public RunPlan(
+            List<Arrival> arrivals,
+            List<Strike> strikes,
+            List<Operation> demands,
+            List<Operation> finalReads) {
+        this(arrivals, strikes, demands, finalReads, List.of());
     }
 
     public static RunPlan of(RunSpec spec) {
@@ -176,7 +188,7 @@ public record RunPlan(
                 Stream.concat(arrivals.stream(), added)
                         .sorted(Comparator.comparingLong(Arrival::atNanos))
                         .toList();
-        return new RunPlan(merged, strikes, demands, finalReads(spec, demands, merged));
+        return new RunPlan(merged, strikes, demands, finalReads(spec, demands, merged), episodes);
     }
 
     private static List<String> keys(RunSpec spec, Load load) {
@@ -225,16 +237,25 @@ public record RunPlan(
                 arrivals,
                 strikes,
                 demands,
-                Stream.concat(finalReads.stream(), missing.stream()).toList());
+                Stream.concat(finalReads.stream(), missing.stream()).toList(),
+                episodes);
     }
 
     /// Whether a strike needs this control.
     public boolean needs(Control control) {
-        return strikes.stream().anyMatch(strike -> strike.fault().needs().contains(control));
+        return allStrikes().stream().anyMatch(strike -> strike.fault().needs().contains(control));
+    }
+
+    /// The timed strikes, and those of the episodes.
+    List<Strike> allStrikes() {
+        return Stream.concat(
+                        strikes.stream(),
+                        episodes.stream().flatMap(episode -> episode.strike().stream()))
+                .toList();
     }
 
     RunPlan with(List<Arrival> others) {
-        return new RunPlan(others, strikes, demands, finalReads);
+        return new RunPlan(others, strikes, demands, finalReads, episodes);
     }
 
     /// The same plan with as many demands as a new plan has. A shrunk plan has fewer, and a real cluster may need more than a
@@ -247,7 +268,7 @@ public record RunPlan(
         List<String> keys = used.distinct().toList();
         List<Operation> more = new ArrayList<>(demands);
         GeneratedDemands.fill(more, workload, keys, i -> "more" + i);
-        return new RunPlan(arrivals, strikes, more, finalReads);
+        return new RunPlan(arrivals, strikes, more, finalReads, episodes);
     }
 
     /// Each part of a plan has its own random numbers, so that another draw in one part does not change the others.

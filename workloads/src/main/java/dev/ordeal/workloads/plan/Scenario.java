@@ -13,12 +13,15 @@ import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.workloads.workload.OperationMix;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +47,7 @@ public record Scenario(
         deliveries = List.copyOf(deliveries);
         disk = spec.cluster().hasDiskKinds() ? disk : DiskKind.LENIENT;
         Set<NodeId> nodes = new TreeSet<>(spec.services().nodes());
-        for (Strike strike : plan.strikes()) {
+        for (Strike strike : plan.allStrikes()) {
             Course course = strike.course();
             if (course != null && !nodes.containsAll(course.touched())) {
                 throw new IllegalArgumentException(
@@ -197,11 +200,55 @@ public record Scenario(
         return with(spec.withSeed(seed), plan);
     }
 
-    /// The same scenario with these strikes. Its specification names only their faults.
+    /// The timed strikes, and those of the episodes.
+    public List<Strike> strikes() {
+        return plan.allStrikes();
+    }
+
+    /// The same scenario with these strikes. Its specification names only their faults. An episode gets the one with the id of its own, or
+    /// loses its fault.
     public Scenario withStrikes(List<Strike> strikes) {
+        List<Strike> timed = new ArrayList<>(strikes);
+        List<Episode> episodes = new ArrayList<>();
+        for (Episode episode : plan.episodes()) {
+            Optional<Strike> own =
+                    episode.strike()
+                            .flatMap(old ->
+                                    timed.stream()
+                                            .filter(strike -> strike.id() == old.id())
+                                            .findFirst());
+            own.ifPresent(timed::remove);
+            episodes.add(
+                    own.map(strike -> episode.changingStrike(old -> strike))
+                            .orElse(episode.withDisruption(null)));
+        }
         return with(
                 spec.with(strikes.stream().map(Strike::fault).distinct().toList()),
-                new RunPlan(plan.arrivals(), strikes, plan.demands(), plan.finalReads()));
+                new RunPlan(plan.arrivals(), timed, plan.demands(), plan.finalReads(), episodes));
+    }
+
+    /// The same scenario with only these episodes as its load. Their strikes are numbered by their places, from 1. The time of its
+    /// specification is an estimate.
+    public Scenario withEpisodes(List<Episode> episodes) {
+        List<Episode> numbered =
+                IntStream.range(0, episodes.size())
+                        .mapToObj(place ->
+                                episodes.get(place)
+                                        .changingStrike(strike -> strike.numbered(place + 1)))
+                        .toList();
+        RunPlan other =
+                new RunPlan(List.of(), List.of(), plan.demands(), plan.finalReads(), numbered);
+        long seconds =
+                1
+                        + episodes.stream()
+                                .mapToLong(episode -> 1 + episode.waitsNanos() / 1_000_000_000L)
+                                .sum();
+        return with(
+                spec.with(other.allStrikes().stream().map(Strike::fault).distinct().toList())
+                        .withTime(
+                                Duration.ofSeconds(
+                                        Math.min(seconds, Duration.ofDays(1).toSeconds()))),
+                other);
     }
 
     public Scenario withArrivals(List<Arrival> arrivals) {
@@ -209,11 +256,19 @@ public record Scenario(
     }
 
     public Scenario withDemands(List<Operation> demands) {
-        return with(new RunPlan(plan.arrivals(), plan.strikes(), demands, plan.finalReads()));
+        return with(
+                new RunPlan(
+                        plan.arrivals(),
+                        plan.strikes(),
+                        demands,
+                        plan.finalReads(),
+                        plan.episodes()));
     }
 
     public Scenario withFinalReads(List<Operation> reads) {
-        return with(new RunPlan(plan.arrivals(), plan.strikes(), plan.demands(), reads));
+        return with(
+                new RunPlan(
+                        plan.arrivals(), plan.strikes(), plan.demands(), reads, plan.episodes()));
     }
 
     /// The same scenario with a load that ends at this time, but lasts at least a second. Later operations and strikes are left
@@ -222,7 +277,8 @@ public record Scenario(
         List<Arrival> arrivals =
                 plan.arrivals().stream().filter(it -> it.atNanos() < nanos).toList();
         List<Strike> strikes = plan.strikes().stream().filter(it -> it.atNanos() < nanos).toList();
-        RunPlan shorter = new RunPlan(arrivals, strikes, plan.demands(), plan.finalReads());
+        RunPlan shorter =
+                new RunPlan(arrivals, strikes, plan.demands(), plan.finalReads(), plan.episodes());
         return with(spec.withTime(Duration.ofNanos(Math.max(1_000_000_000L, nanos))), shorter);
     }
 

@@ -48,7 +48,8 @@ public final class UnusualTexts {
                 plan.arrivals().stream().map(it -> it.with(replace.apply(it.operation()))).toList(),
                 plan.strikes(),
                 demands.equals(plan.demands()) ? plan.demands() : demands,
-                plan.finalReads().stream().map(replace).toList());
+                plan.finalReads().stream().map(replace).toList(),
+                plan.episodes());
     }
 
     private static Operation replaced(Operation operation, Map<String, String> plain) {

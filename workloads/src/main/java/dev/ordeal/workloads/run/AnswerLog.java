@@ -44,6 +44,11 @@ final class AnswerLog {
         }
     }
 
+    /// Lets a key owe no answer.
+    void forget(String key) {
+        failures.keySet().removeIf(target -> key.equals(target.key));
+    }
+
     /// For each kind that worked before this time and not since, the target of its last failure, unless that was a rejection.
     List<Target> stuckKinds(long sinceNanos) {
         Map<String, Failure> last = new LinkedHashMap<>();

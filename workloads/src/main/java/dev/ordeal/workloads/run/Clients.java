@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Retry;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -50,6 +51,9 @@ final class Clients implements AutoCloseable {
     private final List<NodeId> nodes;
     private final List<ClientSlot> slots = new ArrayList<>();
 
+    /// So many of the first clients may take any operation. The others only take those of episodes.
+    private final int shared;
+
     /// The open operations, in the order in which they began; at most one for each client.
     private final List<Call> open = new ArrayList<>();
 
@@ -70,6 +74,10 @@ final class Clients implements AutoCloseable {
     private @Nullable Duration longTimeout;
 
     Clients(RunSpec spec, Cluster cluster, Recorder recorder) {
+        this(spec, cluster, recorder, List.of());
+    }
+
+    Clients(RunSpec spec, Cluster cluster, Recorder recorder, List<Episode> episodes) {
         this.spec = spec;
         this.scheduler = cluster.scheduler();
         this.recorder = recorder;
@@ -93,6 +101,14 @@ final class Clients implements AutoCloseable {
             // Any container may have all the drivers, and as many anytime commands.
             count = 2 * mostOpen * nodes.size();
         }
+        shared = count;
+        int rows =
+                episodes.stream()
+                        .flatMap(episode -> episode.requests().stream())
+                        .mapToInt(request -> request.client() + 1)
+                        .max()
+                        .orElse(0);
+        count = Math.max(count, rows * nodes.size());
         for (int slot = 0; slot < count; slot++) {
             NodeId node = nodes.get(slot % nodes.size());
             slots.add(new ClientSlot(slot, count, node, it -> cluster.connect(node, it)));
@@ -146,9 +162,9 @@ final class Clients implements AutoCloseable {
         if (open.size() >= mostOpen) {
             return Optional.empty();
         }
-        boolean onlyReads = spec.onlyReads(preferred % slots.size(), nodes.size());
-        for (int i = 0; i < slots.size(); i++) {
-            int other = (preferred + i) % slots.size();
+        boolean onlyReads = spec.onlyReads(preferred % shared, nodes.size());
+        for (int i = 0; i < shared; i++) {
+            int other = (preferred + i) % shared;
             ClientSlot slot = slots.get(other);
             if (slot.free()
                     && spec.onlyReads(other, nodes.size()) == onlyReads
@@ -157,6 +173,14 @@ final class Clients implements AutoCloseable {
             }
         }
         return Optional.empty();
+    }
+
+    /// The slot that a client of episodes has at a node that serves the operation, free or not.
+    Optional<ClientSlot> ofEpisode(int client, Operation operation) {
+        return IntStream.range(client, client + nodes.size())
+                .mapToObj(node -> slots.get(client * nodes.size() + node % nodes.size()))
+                .filter(slot -> cluster.serves(slot.node(), operation.f()))
+                .findFirst();
     }
 
     Optional<ClientSlot> freeAt(NodeId node) {
@@ -180,6 +204,21 @@ final class Clients implements AutoCloseable {
     /// @param again the repetitions of the operation; while its outcome is unknown, the client waits for them
     /// @param then called with the completion, on the scheduler's thread
     void begin(ClientSlot slot, Operation planned, List<Retry> again, Consumer<Completion> then) {
+        begin(slot, planned, again, Duration.ZERO, then);
+    }
+
+    /// @param extra how much longer than usual the client waits for the answer
+    void beginPatiently(
+            ClientSlot slot, Operation planned, Duration extra, Consumer<Completion> then) {
+        begin(slot, planned, List.of(), extra, then);
+    }
+
+    private void begin(
+            ClientSlot slot,
+            Operation planned,
+            List<Retry> again,
+            Duration extra,
+            Consumer<Completion> then) {
         if (!slot.free()) {
             throw new IllegalStateException("process " + slot.process() + " is not free");
         }
@@ -195,7 +234,7 @@ final class Clients implements AutoCloseable {
                         scheduler.after(
                                 0,
                                 () -> retries.after(DeepResults.storable(answer), call, onOutcome));
-        connection.call(operation, timeout(operation), onAnswer);
+        connection.call(operation, timeout(operation).plus(extra), onAnswer);
     }
 
     private Duration timeout(Operation operation) {

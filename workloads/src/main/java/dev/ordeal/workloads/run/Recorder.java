@@ -99,7 +99,7 @@ final class Recorder {
     }
 
     /// The time of the next event. Each event gets a later time than the one before, so that the record shows their order.
-    private long now() {
+    long now() {
         lastNanos = Math.max(lastNanos + 1, scheduler.nanos() - originNanos);
         return lastNanos;
     }
@@ -194,7 +194,7 @@ final class Recorder {
         nemesis(new NemesisEvent.FaultSkipped(now(), fault(strike), why));
     }
 
-    private static NemesisEvent.FaultRef fault(Strike strike) {
+    static NemesisEvent.FaultRef fault(Strike strike) {
         Fault fault = strike.fault();
         String trigger = strike.trigger() == null ? "" : strike.trigger().text();
         return new NemesisEvent.FaultRef(

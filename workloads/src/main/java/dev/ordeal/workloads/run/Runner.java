@@ -48,6 +48,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Carries out a plan on a cluster and records everything. Create one for each run, and call its methods on the scheduler's
@@ -55,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```
 /// start    start the nodes; wait for a leader, and for answers to a change and a read
-/// load     begin operations and inject faults as planned
+/// load     begin operations and inject faults as planned, or carry out the episodes
 /// heal     lift every fault; wait for answers to a read, and then to a change of its key
 /// final    read every key through several nodes; probe the keys that owe an answer; wait until all nodes have applied the same entries
 /// end      close the clients
@@ -89,6 +90,7 @@ public final class Runner {
     private final LeaderWatch leaders;
     private final Clients clients;
     private final Demands demands;
+    private final EpisodeRunner episodes;
     private Rounds rounds;
     private final CompletableFuture<Void> loadOver = new CompletableFuture<>();
     private final CompletableFuture<Void> cut = new CompletableFuture<>();
@@ -130,7 +132,7 @@ public final class Runner {
     /// The first node that ended while the cluster began to answer; null: none.
     private NemesisEvent.@Nullable NodeFailed endedAtStart;
 
-    /// Final reads of the keys that only extensions of the load use.
+    /// Final reads of the keys that only episodes or extensions of the load use.
     private final Set<Operation> moreReads = new LinkedHashSet<>();
 
     public Runner(
@@ -160,7 +162,8 @@ public final class Runner {
         }
         boolean recordsGaps = cluster.tellsLeaders() && !spec.nodesRecordElections();
         this.leaders = new LeaderWatch(cluster, recorder, recordsGaps);
-        this.clients = new Clients(spec, cluster, recorder);
+        this.clients = new Clients(spec, cluster, recorder, plan.episodes());
+        this.episodes = new EpisodeRunner(spec, cluster, clients, recorder, loadOver);
         this.demands = new Demands(workload, clients, plan.demands(), !isSimulated());
         this.rounds =
                 new Rounds(cluster, recorder, plan.strikes(), spec.cluster(), loadOver, List.of());
@@ -326,7 +329,7 @@ public final class Runner {
 
     /// The strikes so far, with their actual times and nodes.
     public List<Strike> strikes() {
-        return rounds.made();
+        return Stream.concat(rounds.made().stream(), episodes.made().stream()).toList();
     }
 
     public long repeated() {
@@ -340,7 +343,7 @@ public final class Runner {
                 clients.ok,
                 clients.failed,
                 clients.unknown,
-                rounds.current().inForce(),
+                rounds.current().inForce().or(episodes::inForce),
                 leaders.last(),
                 Optional.ofNullable(violation));
     }
@@ -402,15 +405,19 @@ public final class Runner {
         long turnedAwayBefore = cluster.turnedAway();
         long started = scheduler.nanos();
         loadEndsNanos = started + spec.time().toNanos();
-        var unused = scheduler.after(spec.time().toNanos(), this::loadTimeOver);
+        boolean isTimed = plan.episodes().isEmpty();
+        if (isTimed) {
+            var unused = scheduler.after(spec.time().toNanos(), this::loadTimeOver);
+        }
         arrive(plan.arrivals(), started, 0);
         CompletableFuture<Void> healing =
                 loadOver.thenRun(() -> {
                     recorder.watchedBy(null);
-                    long planned = spec.time().toNanos();
                     long lasted = scheduler.nanos() - started;
-                    recorder.add(now ->
-                            new LoadEnded(now, planned, lasted, arrived, skipped, loadEnded));
+                    long planned = isTimed ? spec.time().toNanos() : lasted;
+                    int due = arrived + episodes.sentRequests();
+                    recorder.add(
+                            now -> new LoadEnded(now, planned, lasted, due, skipped, loadEnded));
                     long answered = clients.ok - answeredBefore;
                     if (answered > 0 && cluster.turnedAway() - turnedAwayBefore >= answered) {
                         recorder.add(now -> LoadAnswers.allTurnedAway(now, answered));
@@ -421,7 +428,16 @@ public final class Runner {
                 });
         return CompletableFuture.allOf(
                 healing,
-                rounds.run(() -> clients.ok, this::recover).exceptionally(this::cutBecauseOf));
+                rounds.run(() -> clients.ok, this::recover).exceptionally(this::cutBecauseOf),
+                isTimed ? completedFuture(null) : runEpisodes().exceptionally(this::cutBecauseOf));
+    }
+
+    private CompletableFuture<Void> runEpisodes() {
+        return episodes.run(plan.episodes())
+                .thenAccept(reason -> {
+                    episodes.keys().forEach(key -> moreReads.addAll(workload.finalReads(key)));
+                    stopEarly(reason.orElse(LoadEnded.ON_TIME));
+                });
     }
 
     /// Waits between two rounds until all nodes are ready, and the cluster has answered a read and a change. If it does not, the load ends,

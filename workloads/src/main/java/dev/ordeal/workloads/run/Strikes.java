@@ -88,6 +88,9 @@ final class Strikes {
     /// it.
     private final Map<Injection, Integer> holders = new HashMap<>();
 
+    /// Completes when the first strike is in force.
+    final CompletableFuture<Void> firstInForce = new CompletableFuture<>();
+
     /// @param over completes at the end of the load, or of their [round][Rounds]: then no strike begins any more, and the current ones are lifted
     Strikes(
             Cluster cluster,
@@ -112,6 +115,10 @@ final class Strikes {
     /// The strikes so far, with their actual times and nodes. A plan with these strikes repeats them.
     List<Strike> made() {
         return List.copyOf(made);
+    }
+
+    boolean wasEffective(Strike strike) {
+        return effective.contains(strike.id());
     }
 
     /// Whether some kind of fault was not effective yet, but a strike of it is planned or under way.
@@ -412,6 +419,7 @@ final class Strikes {
         return cluster.strike(injection)
                 .thenCompose(done -> {
                     recorder.struck(strike, injection);
+                    firstInForce.complete(null);
                     if (injection instanceof Injection.AtOutside) {
                         // Only its end shows whether it has hit a request.
                         return load.waitUntil(began + part(strike, step.to()))

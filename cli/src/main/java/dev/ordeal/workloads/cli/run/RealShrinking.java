@@ -85,7 +85,7 @@ record RealShrinking(Scenario given, Path results, int maxRuns, Duration time, P
     private static String size(Scenario scenario) {
         return "%s, %s, %s and %s"
                 .formatted(
-                        many(scenario.plan().strikes().size(), "strike"),
+                        many(scenario.strikes().size(), "strike"),
                         many(ChanceShrinker.keys(scenario).size(), "key"),
                         many(scenario.spec().clients(), "client"),
                         length(scenario.spec().time().toNanos()));

@@ -266,7 +266,7 @@ public final class ReplayCommand extends OrdealCommand {
                     deliveries.size(), deliveries.getFirst());
         }
         List<Strike> strikes = new ArrayList<>();
-        for (Strike strike : scenario.plan().strikes()) {
+        for (Strike strike : scenario.strikes()) {
             Optional<String> why = nodes.whyUnsupported(strike.fault());
             if (why.isPresent()) {
                 String what = "strike %s, %s".formatted(strike.id(), strike.fault().text());

@@ -227,7 +227,7 @@ public final class ShrinkCommand extends OrdealCommand {
                 Locale.ROOT,
                 "%,d runs: %s strikes, %,d operations, %s nodes",
                 runs,
-                smallest.plan().strikes().size(),
+                smallest.strikes().size(),
                 smallest.plan().arrivals().size(),
                 smallest.spec().nodes());
     }
