@@ -1,9 +1,11 @@
 package dev.ordeal.checker;
 
+import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.checker.history.LegacyErrors;
 import org.jspecify.annotations.Nullable;
 
-/// The codes with which the `error` of an operation of several requests says where it stopped. They belong to the format of the history:
-/// clients write them, and [ErrorKind] reads them.
+/// The words with which the `error` of an operation of several requests tells its reader where it stopped. They decide nothing: the
+/// history has the kind of an error in a field.
 public final class FlowErrors {
     /// The outcome is unknown, because a part was done. But the application has answered regularly, as a shop does that is sold out at checkout.
     public static final String REFUSED_HALFWAY = "refused after a change: ";
@@ -13,7 +15,8 @@ public final class FlowErrors {
 
     private FlowErrors() {}
 
+    /// For the errors of histories before format 3.
     public static boolean isRefusal(@Nullable String error) {
-        return ErrorKind.of(error) == ErrorKind.REFUSED_HALFWAY;
+        return LegacyErrors.kindOf(error) == ErrorKind.REFUSED_HALFWAY;
     }
 }

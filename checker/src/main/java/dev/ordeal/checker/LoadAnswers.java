@@ -92,7 +92,7 @@ public final class LoadAnswers {
         long lastAnswerNanos = 0;
         boolean hasFailedLate = false;
         for (Operation operation : history.operations()) {
-            if (!OperationProgress.isAnswered(operation)) {
+            if (!OperationProgress.isAnswered(history, operation)) {
                 hasFailedLate |= operation.invokedNanos() > healedNanos + RECOVERY_NANOS;
             } else if (operation.invokedNanos() < healedNanos) {
                 lastAnswerNanos = operation.invokedNanos();
@@ -118,7 +118,7 @@ public final class LoadAnswers {
         counts.tried++;
         counts.busyNanos += to - from;
         counts.succeeded += operation.outcome() == Outcome.OK ? 1 : 0;
-        if (OperationProgress.isAnswered(operation)) {
+        if (OperationProgress.isAnswered(history, operation)) {
             counts.answered++;
             return;
         }

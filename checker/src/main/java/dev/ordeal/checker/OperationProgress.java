@@ -1,6 +1,7 @@
 package dev.ordeal.checker;
 
 import dev.ordeal.checker.failure.FailureSite;
+import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
@@ -62,7 +63,7 @@ final class OperationProgress {
                 boolean byKey = operation.invokedNanos() >= finalPhase && operation.key() != null;
                 String what = operation.f() + (byKey ? " of " + operation.key() : "");
                 tries.computeIfAbsent(what, first -> new ArrayList<>()).add(operation);
-            } else if (isAnswered(operation)) {
+            } else if (isAnswered(history, operation)) {
                 worked.add(operation.f());
             }
         }
@@ -81,16 +82,19 @@ final class OperationProgress {
                 .withWarnings(slowestRecovery().stream().toList());
     }
 
-    static boolean isAnswered(Operation operation) {
+    static boolean isAnswered(History history, Operation operation) {
         return operation.outcome() == Outcome.OK
                 || "mismatch".equals(operation.error())
-                || ErrorKind.of(operation.error()) == ErrorKind.REFUSED_HALFWAY
+                || history.errorKind(operation.index()) == ErrorKind.REFUSED_HALFWAY
                 || TestCommands.hasFailed(operation);
     }
 
     private void judge(String what, List<Operation> tried, boolean hadWorked) {
         Operation answered =
-                tried.stream().filter(OperationProgress::isAnswered).findFirst().orElse(null);
+                tried.stream()
+                        .filter(operation -> isAnswered(history, operation))
+                        .findFirst()
+                        .orElse(null);
         if (answered == null) {
             unanswered(what, tried, hadWorked);
         } else if (answered.index() != tried.getFirst().index()) {
@@ -100,10 +104,10 @@ final class OperationProgress {
 
     private void unanswered(String what, List<Operation> tried, boolean hadWorked) {
         // The runner may have given up on the very last one.
-        String error = String.valueOf(tried.get(Math.max(0, tried.size() - 2)).error());
+        Operation telling = tried.get(Math.max(0, tried.size() - 2));
         long waited = tried.getLast().invokedNanos() - tried.getFirst().invokedNanos();
-        String sentence = sentence(what, tried.size(), error);
-        if (ErrorKind.of(error) == ErrorKind.REJECTED) {
+        String sentence = sentence(what, tried.size(), String.valueOf(telling.error()));
+        if (history.errorKind(telling.index()) == ErrorKind.REJECTED) {
             open.add(sentence + " (if that is a regular answer, list it under refused)");
         } else if (hadWorked && waited >= run.expectations().progressNanos() / 2) {
             List<Operation> last = tried.subList(Math.max(0, tried.size() - SHOWN), tried.size());
@@ -138,7 +142,7 @@ final class OperationProgress {
         List<Integer> failures = new ArrayList<>();
         for (Operation operation : history.operations()) {
             if (operation.f().equals(probe.operation()) && probe.key().equals(operation.key())) {
-                if (!isAnswered(operation)) {
+                if (!isAnswered(history, operation)) {
                     failures.add(operation.index());
                 } else {
                     failures.clear();

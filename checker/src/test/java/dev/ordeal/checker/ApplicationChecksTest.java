@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
+import dev.ordeal.checker.history.LegacyErrors;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
@@ -92,8 +94,8 @@ final class ApplicationChecksTest {
         "HTTP 500 refused after a change: x, NOT_SERVED",
         "timeout, OTHER"
     })
-    void onlyTheCodesOfAnErrorDecideItsKind(String error, ErrorKind kind) {
-        assertThat(ErrorKind.of(error)).isEqualTo(kind);
+    void inAnOldHistoryOnlyTheCodesOfAnErrorDecideItsKind(String error, ErrorKind kind) {
+        assertThat(LegacyErrors.kindOf(error)).isEqualTo(kind);
     }
 
     @ParameterizedTest

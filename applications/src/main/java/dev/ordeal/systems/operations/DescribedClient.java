@@ -1,9 +1,10 @@
 package dev.ordeal.systems.operations;
 
 import dev.ordeal.checker.history.Result;
-import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.ReportingClient;
+import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.systems.http.HttpSession;
@@ -18,20 +19,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Carries out described operations at one node. It connects when an operation needs it.
-public final class DescribedClient implements Client {
+public final class DescribedClient implements ReportingClient {
     private final Map<String, DescribedOperation> operations;
     private final Address server;
     private final @Nullable Database database;
     private final HttpSession http;
     private final @Nullable SessionClient session;
     private volatile @Nullable Connection sql;
-    private int lastStatus;
 
     /// One operation in progress.
     ///
     /// @param deadline for single calls; within a session each request has the whole timeout
     private record Invocation(
-            Operation operation, Variables variables, Duration timeout, long deadline) {}
+            Operation operation,
+            Variables variables,
+            Duration timeout,
+            long deadline,
+            ResponseNotes notes) {}
 
     /// Makes a client for operations by their names.
     ///
@@ -56,19 +60,20 @@ public final class DescribedClient implements Client {
         this.database = database;
         this.server = server;
         this.http = new HttpSession(server);
-        this.session =
-                sessions == null
-                        ? null
-                        : new SessionClient(sessions, process, http, status -> lastStatus = status);
+        this.session = sessions == null ? null : new SessionClient(sessions, process, http);
     }
 
     @Override
-    public Completion invoke(Operation operation, Duration timeout) throws IOException {
+    public Completion invoke(Operation operation, Duration timeout, ResponseLog log) {
         long deadline = System.nanoTime() + timeout.toNanos();
         DescribedOperation described = described(operation.f());
-        lastStatus = 0;
         Invocation invocation =
-                new Invocation(operation, new Variables(operation), timeout, deadline);
+                new Invocation(
+                        operation,
+                        new Variables(operation),
+                        timeout,
+                        deadline,
+                        new ResponseNotes(log));
         Completion completion =
                 described.isBuiltIn() && operation.f().equals(Operation.CAS)
                         ? compareAndSet(invocation)
@@ -78,9 +83,9 @@ public final class DescribedClient implements Client {
                 : completion;
     }
 
-    /// The HTTP status that the last operation got; 0 if it got none.
-    public int lastStatus() {
-        return lastStatus;
+    @Override
+    public Completion invoke(Operation operation, Duration timeout) {
+        return invoke(operation, timeout, new ResponseLog());
     }
 
     private DescribedOperation described(String name) {
@@ -93,7 +98,7 @@ public final class DescribedClient implements Client {
     }
 
     /// A refusal tells the judge that the expected value was not there. So it counts only where the server has compared exactly that.
-    private Completion compareAndSet(Invocation invocation) throws IOException {
+    private Completion compareAndSet(Invocation invocation) {
         Operation cas = invocation.operation;
         DescribedOperation described = described(Operation.CAS);
         Call ifAbsent = described.ifAbsent();
@@ -123,12 +128,12 @@ public final class DescribedClient implements Client {
         Operation cas = invocation.operation;
         Variables variables = invocation.variables;
         variables.put(Variables.VERSION, 0);
-        Completion read;
-        try {
-            read = send(Objects.requireNonNull(described(Operation.READ).call()), invocation);
-        } catch (IOException e) {
-            return Optional.of(
-                    new Completion.Failed("the version was not read: " + e.getMessage()));
+        Completion read =
+                send(Objects.requireNonNull(described(Operation.READ).call()), invocation);
+        if (session == null
+                && read instanceof Completion.Unknown(String why)
+                && invocation.notes.log().responses(read).status() == 0) {
+            return Optional.of(new Completion.Failed("the version was not read: " + why));
         }
         if (!(BuiltIn.answer(Operation.read(cas.requiredKey()), read, true)
                         instanceof Completion.Ok ok)
@@ -140,36 +145,33 @@ public final class DescribedClient implements Client {
                 : Optional.of(new Completion.Refused(Completion.NO_VERSION));
     }
 
-    private Completion send(Call call, Invocation invocation) throws IOException {
+    private Completion send(Call call, Invocation invocation) {
         Variables variables = invocation.variables;
         if (session == null) {
             return call instanceof SqlCall statements
-                    ? execute(statements, variables, invocation.deadline)
+                    ? execute(statements, invocation, invocation.deadline)
                     : ((HttpCall) call)
-                            .send(
-                                    http,
-                                    variables,
-                                    invocation.deadline,
-                                    status -> lastStatus = status);
+                            .send(http, variables, invocation.deadline, invocation.notes);
         }
         Operation operation = invocation.operation;
         Duration timeout = invocation.timeout;
-        Optional<String> obstacle = session.prepare(operation, call, variables, timeout);
+        Optional<String> obstacle =
+                session.prepare(operation, call, variables, timeout, invocation.notes);
         if (obstacle.isPresent()) {
             return new Completion.Failed(obstacle.get());
         }
         return call instanceof SqlCall statements
-                ? execute(statements, variables, System.nanoTime() + timeout.toNanos())
+                ? execute(statements, invocation, System.nanoTime() + timeout.toNanos())
                 : session.run(
                         operation,
                         described(operation.f()).isBuiltIn(),
                         Flow.of(call),
                         variables,
-                        timeout);
+                        timeout,
+                        invocation.notes);
     }
 
-    private Completion execute(SqlCall statements, Variables variables, long deadline)
-            throws IOException {
+    private Completion execute(SqlCall statements, Invocation invocation, long deadline) {
         Database login = Objects.requireNonNull(database);
         Connection connection = sql;
         try {
@@ -177,10 +179,16 @@ public final class DescribedClient implements Client {
                 connection = login.connect(server);
                 sql = connection;
             }
-        } catch (SQLException e) {
+        } catch (SQLException | IOException e) {
             return new Completion.Failed("no connection: " + e.getMessage());
         }
-        return new Transaction(statements, connection, login.driver(), variables).run(deadline);
+        return new Transaction(
+                        statements,
+                        connection,
+                        login.driver(),
+                        invocation.variables,
+                        invocation.notes.log())
+                .run(deadline);
     }
 
     @Override

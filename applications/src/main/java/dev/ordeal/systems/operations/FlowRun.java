@@ -1,6 +1,7 @@
 package dev.ordeal.systems.operations;
 
 import dev.ordeal.checker.FlowErrors;
+import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.systems.http.HttpSession;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ final class FlowRun {
     private final StepSender sender;
     private final Login login;
     private final RandomGenerator random;
+    private final ResponseNotes notes;
 
     /// Without the values of the session, which stay out of the history.
     final Map<String, Object> kept = new LinkedHashMap<>();
@@ -27,7 +29,7 @@ final class FlowRun {
     final List<Map<String, Object>> requests = new ArrayList<>();
 
     boolean hasRepeated;
-    int lastStatus;
+    boolean wasRefusedHalfway;
     boolean hasChanged;
     private boolean hasLoggedInAgain;
 
@@ -36,12 +38,14 @@ final class FlowRun {
             Variables variables,
             StepSender sender,
             Login login,
-            RandomGenerator random) {
+            RandomGenerator random,
+            ResponseNotes notes) {
         this.flow = flow;
         this.variables = variables;
         this.sender = sender;
         this.login = login;
         this.random = random;
+        this.notes = notes;
     }
 
     /// The result is that of the step with `result`, or else of the last one.
@@ -65,6 +69,9 @@ final class FlowRun {
             }
             keep(reply);
             if (!(reply.outcome() instanceof Completion.Ok)) {
+                if (flow.steps().size() > 1) {
+                    notes.stoppedAt(reply);
+                }
                 return stopped(index, reply.outcome(), reply.summary());
             }
             HttpSession.Response response = Objects.requireNonNull(reply.response());
@@ -95,9 +102,7 @@ final class FlowRun {
             request.put("kept", withoutSecrets(copy.kept()));
             requests.add(request);
         }
-        Reply reply = Reply.deciding(copies);
-        lastStatus = reply.status();
-        return reply;
+        return notes.add(index + 1, copies);
     }
 
     private Optional<String> logInAgain() {
@@ -128,11 +133,13 @@ final class FlowRun {
         }
         Flow.Step step = flow.steps().get(index);
         String why = "step %s, %s: %s".formatted(index + 1, step.call().title(), reason);
+        if (hasChanged && outcome instanceof Completion.Refused) {
+            wasRefusedHalfway = true;
+            notes.log().failedWith(ErrorKind.REFUSED_HALFWAY);
+            return new Completion.Unknown(FlowErrors.REFUSED_HALFWAY + why);
+        }
         if (hasChanged) {
-            return new Completion.Unknown(
-                    outcome instanceof Completion.Refused
-                            ? FlowErrors.REFUSED_HALFWAY + why
-                            : why + "; an earlier step has changed something");
+            return new Completion.Unknown(why + "; an earlier step has changed something");
         }
         // The last step counts whatever its method, as a single request does.
         boolean mayChange = step.changes() || index == flow.steps().size() - 1;

@@ -3,11 +3,11 @@ package dev.ordeal.systems.operations;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.systems.http.HttpSession;
 import dev.ordeal.systems.http.JsonApi;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -71,20 +70,29 @@ public record HttpCall(
 
     /// Sends the request. The version in the response goes into the variables.
     Completion send(
-            HttpSession session, Variables variables, long deadlineNanos, IntConsumer onStatus)
-            throws IOException {
-        HttpSession.Response response;
+            HttpSession session, Variables variables, long deadlineNanos, ResponseNotes notes) {
+        Reply reply;
         try {
-            response = session.send(request(variables), deadlineNanos);
-        } catch (ConnectException e) {
-            return new Completion.Failed(String.valueOf(e.getMessage()));
+            HttpSession.Response response = session.send(request(variables), deadlineNanos);
+            Completion outcome = outcome(response, whole -> quoted(whole.status(), whole.body()));
+            if (outcome instanceof Completion.Ok && !statuses.meansAbsent(response)) {
+                readVersion(response, variables);
+            }
+            reply = new Reply(outcome, errorKind(response), response, Map.of(), false);
+        } catch (IOException e) {
+            reply = Reply.of(e);
         }
-        onStatus.accept(response.status());
-        Completion outcome = outcome(response, whole -> quoted(whole.status(), whole.body()));
-        if (outcome instanceof Completion.Ok && !statuses.meansAbsent(response)) {
-            readVersion(response, variables);
+        return notes.add(1, List.of(reply)).outcome();
+    }
+
+    /// What kind of error a response is, if it is one.
+    ErrorKind errorKind(HttpSession.Response response) {
+        if (mayBeCutOff(response)) {
+            return ErrorKind.OTHER;
         }
-        return outcome;
+        return isListedAsOk(response)
+                ? ErrorKind.UNEXPECTED_RESPONSE
+                : ErrorKind.ofStatus(response.status());
     }
 
     /// @param quote gives the text of a response for an error
@@ -106,8 +114,7 @@ public record HttpCall(
 
     /// Why the body cannot be trusted; empty if it can, or if the outcome does not depend on it.
     private Optional<String> whyUnreliable(HttpSession.Response response, Supplier<String> quoted) {
-        boolean decidesOutcome = statuses.dependsOnMissingText(response);
-        if (!decidesOutcome && !statuses.of(response).equals(Optional.of(Statuses.Meaning.OK))) {
+        if (!needsBody(response)) {
             return Optional.empty();
         }
         String encoding = response.headers().getOrDefault("Content-Encoding", "");
@@ -116,14 +123,26 @@ public record HttpCall(
                     "HTTP %s has a body in %s, which is not decoded"
                             .formatted(response.status(), encoding));
         }
-        boolean mayBeCutOff =
-                response.isCloseDelimited()
-                        && (decidesOutcome || BEGINS_AS_JSON.matcher(response.body()).lookingAt())
-                        && !isCompleteJson(response.body());
-        return mayBeCutOff
+        return mayBeCutOff(response)
                 ? Optional.of(
                         "the response has no Content-Length, and may be cut off: " + quoted.get())
                 : Optional.empty();
+    }
+
+    private boolean needsBody(HttpSession.Response response) {
+        return statuses.dependsOnMissingText(response) || isListedAsOk(response);
+    }
+
+    private boolean isListedAsOk(HttpSession.Response response) {
+        return statuses.of(response).equals(Optional.of(Statuses.Meaning.OK));
+    }
+
+    private boolean mayBeCutOff(HttpSession.Response response) {
+        return response.isCloseDelimited()
+                && needsBody(response)
+                && (statuses.dependsOnMissingText(response)
+                        || BEGINS_AS_JSON.matcher(response.body()).lookingAt())
+                && !isCompleteJson(response.body());
     }
 
     private static boolean isCompleteJson(String body) {

@@ -1,6 +1,7 @@
 package dev.ordeal.systems.operations;
 
 import dev.ordeal.checker.FlowErrors;
+import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -18,11 +19,18 @@ final class Login {
     private final StepSender sender;
     private final Sessions sessions;
     private final Session session;
+    private final ResponseNotes notes;
 
-    Login(HttpSession http, Sessions sessions, Session session, Duration timeout) {
+    Login(
+            HttpSession http,
+            Sessions sessions,
+            Session session,
+            Duration timeout,
+            ResponseNotes notes) {
         this.sender = new StepSender(http, sessions, session, timeout, true);
         this.sessions = sessions;
         this.session = session;
+        this.notes = notes;
     }
 
     /// Logs in unless the session is valid. Returns why that failed.
@@ -58,7 +66,7 @@ final class Login {
     private Optional<String> run(String name, Flow flow, Variables variables, boolean endsLogin) {
         for (int i = 0; i < flow.steps().size(); i++) {
             Flow.Step step = flow.steps().get(i);
-            Reply reply = sender.send(step, variables, Twice.Copy.NONE).getFirst();
+            Reply reply = notes.add(Responses.LOGIN, sender.send(step, variables, Twice.Copy.NONE));
             session.values.putAll(reply.kept());
             reply.kept().forEach(variables::put);
             String id = name + " " + i;
@@ -73,6 +81,7 @@ final class Login {
             }
             if (!(isDone || (wasDoneBefore && !isRequired))
                     || !session.values.keySet().containsAll(step.keep().keySet())) {
+                notes.stoppedAt(reply);
                 return Optional.of(step.call().title() + ": " + reply.summary());
             }
         }

@@ -1,5 +1,6 @@
 package dev.ordeal.systems.operations;
 
+import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
@@ -11,10 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /// What became of one request of a flow.
 ///
+/// @param errorKind meaningless if it was done or refused
 /// @param response null: there was none
 /// @param isExpired whether the server turned it away for want of a session
 record Reply(
         Completion outcome,
+        ErrorKind errorKind,
         HttpSession.@Nullable Response response,
         Map<String, Object> kept,
         boolean isExpired) {
@@ -26,6 +29,7 @@ record Reply(
                 failure instanceof ConnectException
                         ? new Completion.Failed(why)
                         : new Completion.Unknown(why),
+                ErrorKind.OTHER,
                 null,
                 Map.of(),
                 false);

@@ -1,6 +1,5 @@
 package dev.ordeal.systems.operations;
 
-import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Carries out the requests of one process within its client's session, and stores what they keep.
@@ -21,20 +19,22 @@ final class SessionClient {
     private final Session session;
     private final long process;
     private final HttpSession http;
-    private final IntConsumer onStatus;
     private int flowsWithoutValue;
 
-    SessionClient(Sessions sessions, long process, HttpSession http, IntConsumer onStatus) {
+    SessionClient(Sessions sessions, long process, HttpSession http) {
         this.sessions = sessions;
         this.session = sessions.of(process);
         this.process = process;
         this.http = http;
-        this.onStatus = onStatus;
     }
 
     /// Logs in if the call needs that, and adds all kept values to the variables. Returns why the call cannot be sent.
     Optional<String> prepare(
-            Operation operation, Call call, Variables variables, Duration timeout) {
+            Operation operation,
+            Call call,
+            Variables variables,
+            Duration timeout,
+            ResponseNotes notes) {
         Set<String> needed = call.variables();
         boolean needsLogin =
                 call instanceof SqlCall sql
@@ -42,7 +42,7 @@ final class SessionClient {
                                 Variables.namesIn(String.join(" ", sql.statements())),
                                 sessions.rules.sessionValues())
                         : !variables.areOfSetup();
-        Optional<String> failure = needsLogin ? login(timeout).ensure() : Optional.empty();
+        Optional<String> failure = needsLogin ? login(timeout, notes).ensure() : Optional.empty();
         variables.put(Variables.CLIENT, session.client);
         sessions.addValues(operation, variables);
         session.values.forEach(variables::put);
@@ -56,8 +56,8 @@ final class SessionClient {
                         .map("not sent: no earlier operation has kept {%s}"::formatted));
     }
 
-    private Login login(Duration timeout) {
-        return new Login(http, sessions, session, timeout.multipliedBy(Login.TIMEOUTS));
+    private Login login(Duration timeout, ResponseNotes notes) {
+        return new Login(http, sessions, session, timeout.multipliedBy(Login.TIMEOUTS), notes);
     }
 
     /// @param isBuiltIn whether a workload expects the plain result, without the kept values
@@ -66,9 +66,10 @@ final class SessionClient {
             boolean isBuiltIn,
             Flow flow,
             Variables variables,
-            Duration timeout) {
+            Duration timeout,
+            ResponseNotes notes) {
         if (variables.areOfSetup()) {
-            return new Login(http, sessions, sessions.setup, timeout)
+            return new Login(http, sessions, sessions.setup, timeout, notes)
                     .setUp(flow, variables)
                     .<Completion>map(Completion.Failed::new)
                     .orElse(Completion.done());
@@ -78,10 +79,10 @@ final class SessionClient {
                         flow,
                         variables,
                         new StepSender(http, sessions, session, timeout, false),
-                        login(timeout),
-                        random(operation));
+                        login(timeout, notes),
+                        random(operation),
+                        notes);
         Completion outcome = run.run();
-        onStatus.accept(run.lastStatus);
         boolean isInterrupted =
                 !(outcome instanceof Completion.Ok) && (run.hasChanged || !run.kept.isEmpty());
         if (run.hasRepeated || isInterrupted) {
@@ -89,8 +90,8 @@ final class SessionClient {
         }
         // The runner repeats an operation of the start until it is done or refused.
         boolean isFinal =
-                outcome instanceof Completion.Unknown(String why)
-                        ? FlowErrors.isRefusal(why)
+                outcome instanceof Completion.Unknown
+                        ? run.wasRefusedHalfway
                         : !(outcome instanceof Completion.Failed);
         if (isFinal && sessions.rules.starts().contains(operation.f())) {
             sessions.keepFor(operation.requiredKey(), run.kept);

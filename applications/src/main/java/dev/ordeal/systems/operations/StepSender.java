@@ -1,6 +1,7 @@
 package dev.ordeal.systems.operations;
 
 import dev.ordeal.checker.FlowErrors;
+import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
@@ -82,6 +83,7 @@ record StepSender(
                                 rule -> rule.matches(response) && !statuses.listsAsAnswer(rule))) {
             return new Reply(
                     new Completion.Failed(FlowErrors.SESSION_REJECTED + quoted(response)),
+                    ErrorKind.ofStatus(response.status()),
                     response,
                     Map.of(),
                     true);
@@ -108,7 +110,7 @@ record StepSender(
         if (result != null && outcome instanceof Completion.Ok) {
             outcome = Completion.saw(result);
         }
-        return new Reply(outcome, response, kept, false);
+        return new Reply(outcome, step.call().errorKind(response), response, kept, false);
     }
 
     /// Errors go into the history, and the response to a successful log-in has a secret.

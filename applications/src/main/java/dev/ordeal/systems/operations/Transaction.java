@@ -1,6 +1,8 @@
 package dev.ordeal.systems.operations;
 
+import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.systems.sql.Jdbc;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -19,15 +21,22 @@ final class Transaction {
     private final Connection connection;
     private final Database.Driver driver;
     private final Variables variables;
+    private final ResponseLog log;
 
     private Completion result = Completion.done();
     private boolean mayHaveCommitted;
 
-    Transaction(SqlCall call, Connection connection, Database.Driver driver, Variables variables) {
+    Transaction(
+            SqlCall call,
+            Connection connection,
+            Database.Driver driver,
+            Variables variables,
+            ResponseLog log) {
         this.call = call;
         this.connection = connection;
         this.driver = driver;
         this.variables = variables;
+        this.log = log;
     }
 
     Completion run(long deadlineNanos) {
@@ -99,6 +108,7 @@ final class Transaction {
 
     private Completion abort(SQLException e) {
         String state = String.valueOf(e.getSQLState());
+        log.failedWith(ErrorKind.ofSqlState(state));
         return abort(
                 state,
                 "SQLSTATE " + state + " " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));

@@ -2,9 +2,13 @@ package dev.ordeal.systems.yaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.ReportingClient;
+import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.nemesis.client.Transcript;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Placement;
@@ -15,12 +19,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Gives each operation to whoever the description names for it: a test command, a described call, or the client with code.
-final class RoutingClient implements Client {
+final class RoutingClient implements ReportingClient {
     private static final Duration SETUP_WAIT = Duration.ofSeconds(30);
     private static final List<Integer> TURNED_AWAY = List.of(401, 403, 404);
+    private static final Pattern CODE =
+            Pattern.compile("HTTP (?<http>[1-5]\\d\\d)|SQLSTATE (?<sql>\\w+)");
 
     private final Description description;
     private final Placement node;
@@ -59,7 +67,7 @@ final class RoutingClient implements Client {
     ///
     /// @throws IOException if it has not succeeded
     void setUp(Operation operation) throws Exception {
-        Completion completion = transcribed(operation, SETUP_WAIT, described);
+        Completion completion = transcribed(operation, SETUP_WAIT, described, new ResponseLog());
         String failure =
                 switch (completion) {
                     case Completion.Failed(String why) -> why;
@@ -79,18 +87,21 @@ final class RoutingClient implements Client {
     }
 
     @Override
-    public Completion invoke(Operation operation, Duration timeout) throws Exception {
-        return transcribed(operation, timeout, this::route);
+    public Completion invoke(Operation operation, Duration timeout, ResponseLog log)
+            throws Exception {
+        return transcribed(operation, timeout, this::route, log);
     }
 
-    private Completion transcribed(Operation operation, Duration timeout, Client client)
+    private Completion transcribed(
+            Operation operation, Duration timeout, ReportingClient client, ResponseLog log)
             throws Exception {
         return transcript == null
-                ? client.invoke(operation, timeout)
-                : transcript.record(operation, timeout, client);
+                ? client.invoke(operation, timeout, log)
+                : transcript.record(operation, timeout, client, log);
     }
 
-    private Completion route(Operation operation, Duration timeout) throws Exception {
+    private Completion route(Operation operation, Duration timeout, ResponseLog log)
+            throws Exception {
         ChecksSection.StubRead read = description.checks.stubReads.get(operation.f());
         if (read != null) {
             List<JsonNode> rows =
@@ -104,15 +115,40 @@ final class RoutingClient implements Client {
             return new TestClient(tests, description.commands, node).invoke(operation, timeout);
         }
         return coded == null || description.load.operations.call(operation.f()).isPresent()
-                ? invokeDescribed(operation, timeout)
-                : coded.invoke(operation, timeout);
+                ? invokeDescribed(operation, timeout, log)
+                : withReportedCode(coded.invoke(operation, timeout), log);
     }
 
-    private Completion invokeDescribed(Operation operation, Duration timeout) throws IOException {
-        Completion completion = described.invoke(operation, timeout);
+    /// A client program tells the status or the SQLSTATE of an error at the start of its message.
+    private static Completion withReportedCode(Completion completion, ResponseLog log) {
+        Matcher code =
+                CODE.matcher(
+                        switch (completion) {
+                            case Completion.Failed(String why) -> why;
+                            case Completion.Unknown(String why) -> why;
+                            case Completion.Ok done -> "";
+                            case Completion.Refused refused -> "";
+                        });
+        if (!code.lookingAt()) {
+            return completion;
+        }
+        if (code.group("sql") != null) {
+            log.failedWith(ErrorKind.ofSqlState(code.group("sql")));
+        } else {
+            int status = Integer.parseInt(code.group("http"));
+            log.add(new Responses.Response(1, 1, status));
+            log.decidedBy(status, 0, "");
+            log.failedWith(ErrorKind.ofStatus(status));
+        }
+        return completion;
+    }
+
+    private Completion invokeDescribed(Operation operation, Duration timeout, ResponseLog log)
+            throws IOException {
+        Completion completion = described.invoke(operation, timeout, log);
         boolean isAnswer =
                 completion instanceof Completion.Ok || completion instanceof Completion.Refused;
-        if (isAnswer && TURNED_AWAY.contains(described.lastStatus())) {
+        if (isAnswer && TURNED_AWAY.contains(log.responses(completion).status())) {
             turnedAway.incrementAndGet();
         }
         return completion;

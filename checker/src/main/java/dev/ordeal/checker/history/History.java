@@ -1,11 +1,13 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.api.Internal;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -290,6 +292,26 @@ public final class History {
 
     public @Nullable String error(int i) {
         return i < columns.error.length ? name(columns.error[i] - 1) : null;
+    }
+
+    /// How the application responded; [Responses#NONE] if the history does not say.
+    @Internal
+    public Responses responses(int i) {
+        return i < columns.responses.length
+                ? Objects.requireNonNullElse(columns.responses[i], Responses.NONE)
+                : Responses.NONE;
+    }
+
+    /// As [#lastNanos], but an unknown operation with [#responses] ends when its client gave up.
+    @Internal
+    public long endedNanos(int i) {
+        return responses(i).equals(Responses.NONE) ? lastNanos(i) : columns.ended[i];
+    }
+
+    @Internal
+    public ErrorKind errorKind(int i) {
+        ErrorKind stated = responses(i).errorKind();
+        return stated == null ? LegacyErrors.kindOf(error(i)) : stated;
     }
 
     public @Nullable String node(int i) {

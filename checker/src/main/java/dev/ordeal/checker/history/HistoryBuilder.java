@@ -69,6 +69,11 @@ public final class HistoryBuilder {
         /// Versions plus one, so that 0 means none.
         long[] version = new long[0];
 
+        @Nullable Responses[] responses = new Responses[0];
+
+        /// For operations with responses, the time of their completion, also of an unknown one.
+        long[] ended = new long[0];
+
         /// The line of each return in its file, until the answers are read.
         int[] line = new int[0];
 
@@ -112,6 +117,9 @@ public final class HistoryBuilder {
 
     final Columns columns = new Columns();
     private final List<String> notes = new ArrayList<>();
+
+    /// Most operations have the same responses, and share them.
+    private final Map<Responses, Responses> sharedResponses = new HashMap<>();
 
     /// The open operation of each process, plus one.
     private int[] open = new int[16];
@@ -304,6 +312,18 @@ public final class HistoryBuilder {
             columns.version = Arrays.copyOf(columns.version, columns.outcome.length);
         }
         columns.version[operation] = version + 1;
+    }
+
+    void responses(int operation, Responses responses, long endedNanos) {
+        if (responses.equals(Responses.NONE)) {
+            return;
+        }
+        if (operation >= columns.responses.length) {
+            columns.responses = Arrays.copyOf(columns.responses, columns.outcome.length);
+            columns.ended = Arrays.copyOf(columns.ended, columns.outcome.length);
+        }
+        columns.ended[operation] = endedNanos;
+        columns.responses[operation] = sharedResponses.computeIfAbsent(responses, first -> first);
     }
 
     void command(int operation, String command) {

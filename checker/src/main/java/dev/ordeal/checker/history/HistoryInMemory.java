@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.api.Internal;
 import org.jspecify.annotations.Nullable;
 
 /// A history that is recorded and judged in the same process. It is equal to one that [HistoryWriter] wrote and a reader read.
@@ -23,6 +24,13 @@ public final class HistoryInMemory implements HistoryLog {
         } else if (session != null) {
             builder.command(operation, session + "-" + sequence);
         }
+    }
+
+    @Internal
+    @Override
+    public void responded(long timeNanos, long process, Responses responses) {
+        builder.responses(
+                builder.openOperation(builder.columns.processes.of(process)), responses, timeNanos);
     }
 
     @Override

@@ -132,6 +132,7 @@ final class HistoryLines {
             builder.nemesis(NemesisCodec.read(time, f, details(line.details)));
             return;
         }
+        Responses responses = takeResponses(line, invokes);
         Fields others = others(line, type, f);
         if (!invokes && line.result != Values.NONE) {
             takeResult(line, f);
@@ -157,6 +158,7 @@ final class HistoryLines {
                         ? builder.invoke(time, line.process, line.f, line.key, line.value)
                         : complete(line, time, type, f);
         builder.line(operation, line.number);
+        builder.responses(operation, responses, time);
         if (others != null && !invokes) {
             columns.others.put(operation, shared.computeIfAbsent(others, first -> first));
         }
@@ -172,6 +174,17 @@ final class HistoryLines {
         if (line.version >= 0 && !invokes) {
             builder.version(operation, line.version);
         }
+    }
+
+    private Responses takeResponses(Line line, boolean invokes) {
+        if (!own || invokes || line.others == null) {
+            return Responses.NONE;
+        }
+        Responses responses = Responses.takeFrom(line.others);
+        if (line.others.isEmpty()) {
+            line.others = null;
+        }
+        return responses;
     }
 
     /// The fields of a line that may belong to its answer; null if it has none.

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.api.Internal;
 import org.jspecify.annotations.Nullable;
 
 /// Receives the history of a run, for a file ([HistoryWriter]) or in memory ([HistoryInMemory]). One thread. Times must not decrease.
@@ -19,6 +20,10 @@ public interface HistoryLog {
             @Nullable String node,
             @Nullable String session,
             long sequence);
+
+    /// Says how the application responded to the open call of a process. The completion of that call, at the same time, must be the next event.
+    @Internal
+    default void responded(long timeNanos, long process, Responses responses) {}
 
     /// A call succeeded, with a version ([History#version]).
     void ok(long nanos, long process, String f, @Nullable Object key, Result result, long version);

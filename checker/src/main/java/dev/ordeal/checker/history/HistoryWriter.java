@@ -1,6 +1,7 @@
 package dev.ordeal.checker.history;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.checker.api.Internal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -18,6 +19,9 @@ public final class HistoryWriter implements HistoryLog, AutoCloseable {
 
     private final OutputStream out;
     private long index;
+
+    /// For the next line.
+    private Responses responses = Responses.NONE;
 
     /// Creates the file, or empties it.
     public HistoryWriter(Path file) {
@@ -75,6 +79,12 @@ public final class HistoryWriter implements HistoryLog, AutoCloseable {
                 "command", command);
     }
 
+    @Internal
+    @Override
+    public void responded(long timeNanos, long process, Responses responses) {
+        this.responses = responses;
+    }
+
     /// A call succeeded without a result.
     public void ok(long timeNanos, long process, String f, @Nullable Object key) {
         line(timeNanos, process, "ok", f, "key", key);
@@ -123,6 +133,7 @@ public final class HistoryWriter implements HistoryLog, AutoCloseable {
         String name = invokes ? it.command() : null;
         String error = invokes ? null : it.error();
         Object version = invokes ? null : known(history.version(it.index()));
+        responses = invokes ? Responses.NONE : history.responses(it.index());
         line(
                 nanos, process, type, it.f(), "key", it.key(), "value", value, "node", node,
                 "command", name, "error", error, "version", version);
@@ -147,6 +158,8 @@ public final class HistoryWriter implements HistoryLog, AutoCloseable {
                 line.put(name, value instanceof Result.Value(Object given) ? given : value);
             }
         }
+        line.putAll(responses.fields());
+        responses = Responses.NONE;
         try {
             out.write((MAPPER.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8));
             out.flush();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.ordeal.checker.history.Responses.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,6 +161,50 @@ class JsonlTest {
         for (History history : List.of(Histories.read(file), memory.history())) {
             assertThat(IntStream.range(0, history.size()).mapToObj(history::command))
                     .containsExactly("c0-0", "c-1-999999999", "c0-1000000000", "-7", null);
+        }
+    }
+
+    @Test
+    void responsesAreTheSameInAFileAndInMemory() {
+        Responses single =
+                new Responses(200, List.of(new Response(1, 1, 200)), null, 0, "{next: /next}");
+        Responses flow =
+                new Responses(
+                        429,
+                        List.of(
+                                new Response(Responses.LOGIN, 1, 200),
+                                new Response(1, 1, 302),
+                                new Response(1, 1, 200),
+                                new Response(2, 1, 429),
+                                new Response(2, 2, 0)),
+                        ErrorKind.REJECTED,
+                        30,
+                        "");
+        Path file = directory.resolve("history.jsonl");
+        HistoryInMemory memory = new HistoryInMemory();
+        try (HistoryWriter writer = new HistoryWriter(file)) {
+            for (HistoryLog log : List.of(writer, memory)) {
+                for (int process = 0; process < 4; process++) {
+                    log.invoke(process, process, "buy", "k", new Result.Unknown(), "n1", null, 0);
+                }
+                log.responded(5, 0, single);
+                log.ok(5, 0, "buy", "k", new Result.Unknown(), History.NO_VERSION);
+                log.responded(6, 1, flow);
+                log.info(6, 1, "buy", "k", "too many");
+                log.responded(7, 2, Responses.NONE.with(ErrorKind.OTHER));
+                log.info(7, 2, "buy", "k", "refused after a change: a user's text");
+                log.info(8, 3, "buy", "k", "HTTP 503 in an old history");
+            }
+        }
+
+        assertThat(flow.stepStatuses()).containsExactly(200, 429);
+        for (History history : List.of(Histories.readWritten(file), memory.history())) {
+            assertThat(history.notes()).isEmpty();
+            assertThat(history.responses(0)).isEqualTo(single);
+            assertThat(history.responses(1)).isEqualTo(flow);
+            assertThat(history.endedNanos(1)).isEqualTo(6);
+            assertThat(IntStream.range(1, 4).mapToObj(history::errorKind))
+                    .containsExactly(ErrorKind.REJECTED, ErrorKind.OTHER, ErrorKind.NOT_SERVED);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.client;
 
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.Responses;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -11,6 +13,12 @@ public interface Connection extends AutoCloseable {
 
     /// Begins an operation without blocking. It completes exactly once, within the time-out (apart from scheduling), on any thread.
     void call(Operation operation, Duration timeout, Consumer<Completion> onCompletion);
+
+    /// How the application has responded to the last [#call], which ends with this outcome.
+    @Internal
+    default Responses responses(Completion outcome) {
+        return Responses.NONE;
+    }
 
     /// Sends a change of this process again, under its `first` name on another connection. Completes like [#call]. Returns false if nothing
     /// was sent, because the system would not recognize the repetition.

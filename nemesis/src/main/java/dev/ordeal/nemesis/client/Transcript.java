@@ -1,8 +1,8 @@
 package dev.ordeal.nemesis.client;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.Result;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,17 +44,23 @@ public final class Transcript {
     /// Runs an operation and makes its entry, which replaces that of a failed attempt at the same operation.
     public Completion record(Operation operation, Duration timeout, Client client)
             throws Exception {
+        ReportingClient silent = (same, limit, log) -> client.invoke(same, limit);
+        return record(operation, timeout, silent, new ResponseLog());
+    }
+
+    @Internal
+    public Completion record(
+            Operation operation, Duration timeout, ReportingClient client, ResponseLog log)
+            throws Exception {
         Completion completion;
         try {
-            completion = DeepResults.storable(client.invoke(operation, timeout));
+            completion = DeepResults.storable(client.invoke(operation, timeout, log));
         } catch (Exception e) {
-            end(
-                    operation,
-                    new Completion.Unknown(
-                            Objects.requireNonNullElse(e.getMessage(), e.toString())));
+            String why = Objects.requireNonNullElse(e.getMessage(), e.toString());
+            end(operation, new Completion.Unknown(why), ErrorKind.OTHER);
             throw e;
         }
-        end(operation, completion);
+        end(operation, completion, log.responses(completion).errorKind());
         return completion;
     }
 
@@ -70,7 +76,8 @@ public final class Transcript {
         secrets.add(secret);
     }
 
-    private synchronized void end(Operation operation, Completion completion) {
+    private synchronized void end(
+            Operation operation, Completion completion, @Nullable ErrorKind error) {
         String heading =
                 operation.f()
                         + (operation.key() == null ? "" : " " + operation.key())
@@ -99,8 +106,7 @@ public final class Transcript {
                         List.copyOf(lines),
                         completion instanceof Completion.Ok
                                 || completion instanceof Completion.Refused
-                                || (completion instanceof Completion.Unknown(String why)
-                                        && FlowErrors.isRefusal(why))));
+                                || error == ErrorKind.REFUSED_HALFWAY));
         lines.clear();
     }
 

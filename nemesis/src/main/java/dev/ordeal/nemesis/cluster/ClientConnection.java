@@ -1,10 +1,13 @@
 package dev.ordeal.nemesis.cluster;
 
+import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Connection;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
+import dev.ordeal.nemesis.client.ReportingClient;
+import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.RepeatedRequests;
 import java.time.Duration;
@@ -37,6 +40,9 @@ final class ClientConnection implements Connection {
 
     private volatile boolean closed;
 
+    /// Of the last call; null unless its client reports responses.
+    private volatile @Nullable ResponseLog log;
+
     /// @param evidence names operations as the nodes record them; null: they record nothing
     /// @param maxTimeouts how many timeouts an operation of several requests may take
     ClientConnection(
@@ -67,13 +73,29 @@ final class ClientConnection implements Connection {
         if (!operation.reads()) {
             changes++;
         }
+        log = null;
         begin(
-                open -> open.invoke(operation, timeout),
+                open -> invoke(open, operation, timeout),
                 timeout.multipliedBy(maxTimeouts),
                 completion -> {
                     onCompletion.accept(completion);
                     repeat(operation, completion, timeout);
                 });
+    }
+
+    private Completion invoke(Client open, Operation operation, Duration timeout) throws Exception {
+        if (!(open instanceof ReportingClient reporting)) {
+            return open.invoke(operation, timeout);
+        }
+        ResponseLog ofCall = new ResponseLog();
+        log = ofCall;
+        return reporting.invoke(operation, timeout, ofCall);
+    }
+
+    @Override
+    public Responses responses(Completion outcome) {
+        ResponseLog ofCall = log;
+        return ofCall == null ? Responses.NONE : ofCall.responses(outcome);
     }
 
     /// A client that does not know whether the system recognizes the repetition sends nothing, and the outcome is unknown.

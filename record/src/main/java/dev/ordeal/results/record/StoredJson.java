@@ -19,8 +19,8 @@ public final class StoredJson {
 
     private static final String FIELD = "formatVersion";
 
-    /// Files without the field have this version too.
-    static final int VERSION = 2;
+    /// Version 3 only adds keys, also to the history of a run, so files of version 2 and those without the field are read as they are.
+    static final int VERSION = 3;
 
     private StoredJson() {}
 
@@ -28,12 +28,7 @@ public final class StoredJson {
     ///
     /// @throws RecordException if it cannot be written
     public static void write(Path file, Object content) {
-        write(file, content, VERSION);
-    }
-
-    /// The same for a file whose format has its own version.
-    public static void write(Path file, Object content, int version) {
-        ObjectNode json = JSON.createObjectNode().put(FIELD, version);
+        ObjectNode json = JSON.createObjectNode().put(FIELD, VERSION);
         json.setAll(JSON.<ObjectNode>valueToTree(content));
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
@@ -50,20 +45,16 @@ public final class StoredJson {
     /// @param damaged what to say of a file that has something else
     /// @throws RecordException if it cannot be read, or if a newer version of Ordeal wrote it in a format that this one does not know
     public static <T> T read(Path file, Class<T> type, String damaged) {
-        return read(file, type, damaged, VERSION);
-    }
-
-    private static <T> T read(Path file, Class<T> type, String damaged, int maxVersion) {
         try {
             JsonNode json = JSON.readTree(Files.readString(file));
             if (!json.isObject()) {
                 throw new RecordException(file + ": this is not a JSON object");
             }
             int version = json.path(FIELD).asInt(VERSION);
-            if (version > maxVersion) {
+            if (version > VERSION) {
                 throw new RecordException(
                         "%s: a newer Ordeal wrote this, in version %s of the format; this one reads up to version %s"
-                                .formatted(file, version, maxVersion));
+                                .formatted(file, version, VERSION));
             }
             return JSON.treeToValue(json, type);
         } catch (JsonProcessingException e) {
@@ -77,13 +68,6 @@ public final class StoredJson {
 
     /// Empty if there is no such file.
     public static <T> Optional<T> find(Path file, Class<T> type) {
-        return find(file, type, VERSION);
-    }
-
-    /// The same for a file whose format has its own version.
-    public static <T> Optional<T> find(Path file, Class<T> type, int maxVersion) {
-        return Files.exists(file)
-                ? Optional.of(read(file, type, "is damaged", maxVersion))
-                : Optional.empty();
+        return Files.exists(file) ? Optional.of(read(file, type, "is damaged")) : Optional.empty();
     }
 }

@@ -87,12 +87,12 @@ final class NightFilesTest {
         new Signatures("2026-03-01", List.of()).write(results);
         Path file = results.resolve("signatures.json");
         String text = Files.readString(file);
-        assertThat(text).startsWith("{\n  \"formatVersion\" : 2,");
-        Files.writeString(file, text.replace(" : 2,", " : 3,"));
+        assertThat(text).startsWith("{\n  \"formatVersion\" : 3,");
+        Files.writeString(file, text.replace(" : 3,", " : 4,"));
         assertThatExceptionOfType(RecordException.class)
                 .isThrownBy(() -> Signatures.read(results))
                 .withMessageEndingWith(
-                        "signatures.json: a newer Ordeal wrote this, in version 3 of the format; this one reads up to version 2");
+                        "signatures.json: a newer Ordeal wrote this, in version 4 of the format; this one reads up to version 3");
     }
 
     private static Night night(String name, String startedAt) {

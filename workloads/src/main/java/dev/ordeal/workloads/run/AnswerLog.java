@@ -1,7 +1,5 @@
 package dev.ordeal.workloads.run;
 
-import dev.ordeal.checker.ErrorKind;
-import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.HashMap;
@@ -17,7 +15,7 @@ final class AnswerLog {
     /// A kind of operation on one key. Test commands have no key.
     record Target(String f, @Nullable String key) {}
 
-    private record Failure(Target target, long endedNanos, Completion completion) {}
+    private record Failure(Target target, long endedNanos, CallResult result) {}
 
     private final Workload workload;
 
@@ -32,15 +30,15 @@ final class AnswerLog {
         this.workload = workload;
     }
 
-    void add(Operation operation, long beganNanos, long endedNanos, Completion completion) {
+    void add(Operation operation, long beganNanos, long endedNanos, CallResult result) {
         Target target = new Target(operation.f(), operation.key());
-        if (workload.isAnswer(completion)) {
+        if (result.isAnswerIn(workload)) {
             answeredNanos.merge(operation.f(), beganNanos, Math::max);
             failures.computeIfPresent(
                     target, (same, failure) -> failure.endedNanos <= beganNanos ? null : failure);
         } else {
             failures.remove(target);
-            failures.put(target, new Failure(target, endedNanos, completion));
+            failures.put(target, new Failure(target, endedNanos, result));
         }
     }
 
@@ -56,7 +54,7 @@ final class AnswerLog {
         return last.values().stream()
                 .filter(failure ->
                         answeredNanos.getOrDefault(failure.target.f, Long.MAX_VALUE) < sinceNanos)
-                .filter(failure -> !isRejection(failure.completion))
+                .filter(failure -> !failure.result.isRejection())
                 .map(Failure::target)
                 .toList();
     }
@@ -66,7 +64,7 @@ final class AnswerLog {
         return failures.values().stream()
                 .filter(failure ->
                         answeredNanos.getOrDefault(failure.target.f, Long.MIN_VALUE) >= sinceNanos)
-                .filter(failure -> failure.target.key != null && isUnserved(failure.completion))
+                .filter(failure -> failure.target.key != null && failure.result.isUnserved())
                 .map(Failure::target)
                 .toList();
     }
@@ -75,32 +73,9 @@ final class AnswerLog {
     Set<String> failingKinds(long sinceNanos) {
         return failures.values().stream()
                 .filter(failure ->
-                        failure.endedNanos >= sinceNanos && !isRejection(failure.completion))
+                        failure.endedNanos >= sinceNanos && !failure.result.isRejection())
                 .map(failure -> failure.target.f)
                 .filter(answeredNanos::containsKey)
                 .collect(Collectors.toSet());
-    }
-
-    static boolean isRejection(Completion completion) {
-        return ErrorKind.of(error(completion)) == ErrorKind.REJECTED;
-    }
-
-    /// Whether the application did not get to an answer of its own. A client program that reports a definite failure, such as "sold
-    /// out", has usually got one.
-    static boolean isUnserved(Completion completion) {
-        return switch (ErrorKind.of(error(completion))) {
-            case REFUSED_HALFWAY, REJECTED, UNEXPECTED_RESPONSE -> false;
-            case NOT_SERVED -> true;
-            case OTHER -> completion instanceof Completion.Unknown;
-        };
-    }
-
-    static @Nullable String error(Completion completion) {
-        return switch (completion) {
-            case Completion.Ok done -> null;
-            case Completion.Refused refused -> null;
-            case Completion.Failed(String why) -> why;
-            case Completion.Unknown(String why) -> why;
-        };
     }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run;
 
+import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Connection;
@@ -57,6 +58,11 @@ final class ClientSlot implements AutoCloseable {
             connection = open;
         }
         return open;
+    }
+
+    /// Call it before [#end].
+    Responses responses(Completion outcome) {
+        return connection == null ? Responses.NONE : connection.responses(outcome);
     }
 
     void end(Completion completion) {

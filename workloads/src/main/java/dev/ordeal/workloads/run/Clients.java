@@ -204,12 +204,17 @@ final class Clients implements AutoCloseable {
     /// @param again the repetitions of the operation; while its outcome is unknown, the client waits for them
     /// @param then called with the completion, on the scheduler's thread
     void begin(ClientSlot slot, Operation planned, List<Retry> again, Consumer<Completion> then) {
-        begin(slot, planned, again, Duration.ZERO, then);
+        begin(slot, planned, again, Duration.ZERO, result -> then.accept(result.completion()));
+    }
+
+    /// As [#begin], for a caller that also needs the responses.
+    void send(ClientSlot slot, Operation planned, Consumer<CallResult> then) {
+        beginPatiently(slot, planned, Duration.ZERO, then);
     }
 
     /// @param extra how much longer than usual the client waits for the answer
     void beginPatiently(
-            ClientSlot slot, Operation planned, Duration extra, Consumer<Completion> then) {
+            ClientSlot slot, Operation planned, Duration extra, Consumer<CallResult> then) {
         begin(slot, planned, List.of(), extra, then);
     }
 
@@ -218,7 +223,7 @@ final class Clients implements AutoCloseable {
             Operation planned,
             List<Retry> again,
             Duration extra,
-            Consumer<Completion> then) {
+            Consumer<CallResult> then) {
         if (!slot.free()) {
             throw new IllegalStateException("process " + slot.process() + " is not free");
         }
@@ -278,16 +283,17 @@ final class Clients implements AutoCloseable {
                 failures.put(call.slot.node(), why);
             }
         }
+        CallResult result = new CallResult(completion, call.slot.responses(completion));
         if (spec.workload().own().isPresent()) {
-            answers.add(call.operation, call.beganNanos, scheduler.nanos(), completion);
+            answers.add(call.operation, call.beganNanos, scheduler.nanos(), result);
         }
-        recorder.complete(call.process, call.operation, completion);
+        recorder.complete(call.process, call.operation, result);
         call.slot.end(completion);
         if (completion instanceof Completion.Failed) {
             call.slot.pause();
             var unused = scheduler.after(pauseAfterFailureNanos(), call.slot::resume);
         }
-        call.then.accept(completion);
+        call.then.accept(result);
         if (completion instanceof Completion.Ok done) {
             spec.workload().then(call.operation, done).ifPresent(next -> followUp(call.slot, next));
         }
@@ -350,5 +356,5 @@ final class Clients implements AutoCloseable {
             long beganNanos,
             Optional<OperationId> id,
             List<Retry> retries,
-            Consumer<Completion> then) {}
+            Consumer<CallResult> then) {}
 }

@@ -83,12 +83,12 @@ final class Demands {
             clients.free(nextClient++, demand)
                     .ifPresent(slot -> {
                         next = place + 1;
-                        clients.begin(slot, demand, completion -> ended(demand, completion));
+                        clients.send(slot, demand, result -> ended(demand, result));
                     });
         }
 
-        private void ended(Operation demand, Completion completion) {
-            if (workload.isAnswer(completion)) {
+        private void ended(Operation demand, CallResult result) {
+            if (result.isAnswerIn(workload)) {
                 unanswered.removeIf(kind -> !needsEach || kind.equals(demand.f()));
             }
         }

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.run;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -50,7 +51,7 @@ final class EpisodeRequests {
     CompletableFuture<Void> inTurn(List<Request> requests) {
         CompletableFuture<Void> earlier = completedFuture(null);
         for (Request request : requests) {
-            earlier = earlier.thenCompose(ended -> send(request, 0)).thenAccept(completion -> {});
+            earlier = earlier.thenCompose(ended -> send(request, 0)).thenAccept(result -> {});
         }
         return earlier;
     }
@@ -58,20 +59,21 @@ final class EpisodeRequests {
     /// Sends a request after its delay, as soon as its client is free.
     ///
     /// @param extraNanos how much longer than usual the client waits for the answer
-    CompletableFuture<Completion> send(Request request, long extraNanos) {
+    CompletableFuture<CallResult> send(Request request, long extraNanos) {
         return load.waitFor(request.delayNanos()).thenCompose(due -> whenFree(request, extraNanos));
     }
 
-    private CompletableFuture<Completion> whenFree(Request request, long extraNanos) {
+    private CompletableFuture<CallResult> whenFree(Request request, long extraNanos) {
         ClientSlot client = clients.ofEpisode(request.client(), request.operation()).orElse(null);
         if (load.isOver() || client == null) {
-            return completedFuture(new Completion.Failed("it was not sent"));
+            return completedFuture(
+                    new CallResult(new Completion.Failed("it was not sent"), Responses.NONE));
         }
         if (!client.free()) {
             return load.waitFor(POLL_NANOS).thenCompose(later -> whenFree(request, extraNanos));
         }
         sent++;
-        CompletableFuture<Completion> outcome = new CompletableFuture<>();
+        CompletableFuture<CallResult> outcome = new CompletableFuture<>();
         clients.beginPatiently(
                 client, request.operation(), Duration.ofNanos(extraNanos), outcome::complete);
         return outcome;
@@ -92,10 +94,10 @@ final class EpisodeRequests {
 
     private CompletableFuture<Optional<String>> open(Operation opening) {
         return send(new Request(0, opening), 0)
-                .thenApply(completion ->
-                        workload.isAnswer(completion)
+                .thenApply(result ->
+                        result.isAnswerIn(workload)
                                 ? Optional.empty()
-                                : unanswered(opening, completion));
+                                : unanswered(opening, result));
     }
 
     /// Repeats the probe until it is answered, and the services in the background have done their part.
@@ -118,15 +120,14 @@ final class EpisodeRequests {
                         recovery.probe().operation(),
                         Integer.toString(FIRST_VALUE + repeatedProbes++));
         return send(recovery.probe().with(operation), 0)
-                .thenCompose(completion -> {
-                    if (completion instanceof Completion.Ok) {
+                .thenCompose(result -> {
+                    if (result.completion() instanceof Completion.Ok) {
                         return awaitEvents(operation, events, recovery.waitNanos());
                     }
                     // A refused request starts no work in the background.
-                    boolean isServed =
-                            workload.isAnswer(completion) || !AnswerLog.isUnserved(completion);
+                    boolean isServed = result.isAnswerIn(workload) || !result.isUnserved();
                     return completedFuture(
-                            isServed ? Optional.empty() : unanswered(operation, completion));
+                            isServed ? Optional.empty() : unanswered(operation, result));
                 });
     }
 
@@ -150,10 +151,10 @@ final class EpisodeRequests {
                                                         missing.event())));
     }
 
-    private static Optional<String> unanswered(Operation operation, Completion completion) {
+    private static Optional<String> unanswered(Operation operation, CallResult result) {
         return Optional.of(
                 "\"%s\" of %s gets no answer: %s"
-                        .formatted(operation.f(), operation.key(), AnswerLog.error(completion)));
+                        .formatted(operation.f(), operation.key(), result.error()));
     }
 
     private CompletableFuture<Optional<String>> repeat(

@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.EpisodeRecord.Ending;
-import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Episode;
@@ -203,7 +202,7 @@ final class EpisodeRunner {
         }
 
         private CompletableFuture<Void> during(long extraNanos) {
-            List<CompletableFuture<Completion>> sent =
+            List<CompletableFuture<CallResult>> sent =
                     episode.during().stream()
                             .map(request -> requests.send(request, extraNanos))
                             .toList();

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.KeyProbe;
+import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -80,8 +81,8 @@ final class ProgressProbes {
             return completedFuture(null);
         }
         List<Probe> open = probes(clients.answers.stuckKinds(healedNanos));
-        Predicate<Completion> isFinal =
-                completion -> workload.isAnswer(completion) || AnswerLog.isRejection(completion);
+        Predicate<CallResult> isFinal =
+                result -> result.isAnswerIn(workload) || result.isRejection();
         return repeat(deadlineNanos, () -> round(open, isFinal, probe -> {}));
     }
 
@@ -114,7 +115,7 @@ final class ProgressProbes {
         recorder.stopRecordingOperations();
         return repeat(
                         Math.max(deadlineNanos, scheduler.nanos() + stepNanos),
-                        () -> round(open, end -> !AnswerLog.isUnserved(end), this::record))
+                        () -> round(open, end -> !end.isUnserved(), this::record))
                 .thenRun(() -> open.forEach(this::record));
     }
 
@@ -164,17 +165,14 @@ final class ProgressProbes {
 
     /// Sends each open probe once, one at a time, and removes those with a final outcome. Completes with true if none is left.
     private CompletableFuture<Boolean> round(
-            List<Probe> open, Predicate<Completion> isFinal, Consumer<Probe> onAnswer) {
+            List<Probe> open, Predicate<CallResult> isFinal, Consumer<Probe> onAnswer) {
         CompletableFuture<Void> earlier = completedFuture(null);
         for (Probe probe : List.copyOf(open)) {
             earlier =
                     earlier.thenCompose(done -> send(probe.target))
-                            .thenAccept(completion -> {
+                            .thenAccept(result -> {
                                 probe.attempts++;
-                                probe.error =
-                                        isFinal.test(completion)
-                                                ? null
-                                                : AnswerLog.error(completion);
+                                probe.error = isFinal.test(result) ? null : result.error();
                                 if (probe.error == null) {
                                     open.remove(probe);
                                     onAnswer.accept(probe);
@@ -185,21 +183,21 @@ final class ProgressProbes {
     }
 
     /// Each attempt draws new values, so that one which the application cannot handle is no lack of progress.
-    private CompletableFuture<Completion> send(Target target) {
+    private CompletableFuture<CallResult> send(Target target) {
         String key = Objects.requireNonNullElse(target.key(), workload.key(1));
         Operation operation =
                 workload.ofKind(target.f(), key, Integer.toString(FIRST_VALUE + sent++));
-        CompletableFuture<Completion> outcome = new CompletableFuture<>();
+        CompletableFuture<CallResult> outcome = new CompletableFuture<>();
         begin(operation, scheduler.nanos() + stepNanos, outcome);
         return outcome;
     }
 
     /// @param giveUpNanos until when it waits for a free client
     private void begin(
-            Operation operation, long giveUpNanos, CompletableFuture<Completion> outcome) {
+            Operation operation, long giveUpNanos, CompletableFuture<CallResult> outcome) {
         Optional<ClientSlot> client = clients.free(sent, operation);
         if (client.isPresent()) {
-            clients.begin(client.get(), operation, outcome::complete);
+            clients.send(client.get(), operation, outcome::complete);
             var unused =
                     scheduler.after(
                             stepNanos,
@@ -209,7 +207,8 @@ final class ProgressProbes {
                                 }
                             });
         } else if (scheduler.nanos() >= giveUpNanos) {
-            outcome.complete(new Completion.Unknown("no client was free"));
+            outcome.complete(
+                    new CallResult(new Completion.Unknown("no client was free"), Responses.NONE));
         } else {
             var unused = scheduler.after(POLL_NANOS, () -> begin(operation, giveUpNanos, outcome));
         }

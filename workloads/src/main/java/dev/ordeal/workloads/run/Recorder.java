@@ -117,14 +117,15 @@ final class Recorder {
                 it -> it.invoke(now, process, f, operation.key(), value, node, session, sequence));
     }
 
-    void complete(long process, Operation operation, Completion completion) {
+    void complete(long process, Operation operation, CallResult result) {
         long now = now();
         String f = operation.f();
         String key = operation.key();
         log(
                 operation,
                 it -> {
-                    switch (completion) {
+                    it.responded(now, process, result.responses());
+                    switch (result.completion()) {
                         case Completion.Ok(var seen, long version) ->
                                 it.ok(now, process, f, key, seen, version);
                         case Completion.Refused(long version) ->

@@ -1,11 +1,11 @@
 package dev.ordeal.workloads.run;
 
-import dev.ordeal.checker.ErrorKind;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.declared.NoRows;
+import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.HistoryWriter;
@@ -197,22 +197,22 @@ public final class Trial {
 
     private Completion send(Operation operation) {
         NewLogLines log = new NewLogLines(cluster);
-        CompletableFuture<Completion> outcome = new CompletableFuture<>();
+        CompletableFuture<CallResult> outcome = new CompletableFuture<>();
         ClientSlot client =
                 clients.free(0, operation)
                         .orElseThrow(() -> new ClusterException("no node serves " + operation.f()));
-        clients.begin(client, operation, outcome::complete);
+        clients.send(client, operation, outcome::complete);
         loop.runUntil(outcome);
         // A client pauses after a failure, and releases a lock that it got.
         while (!client.free()) {
             sleep(POLL);
         }
-        if (ErrorKind.of(AnswerLog.error(outcome.join())) == ErrorKind.NOT_SERVED) {
+        if (outcome.join().responses().errorKind() == ErrorKind.NOT_SERVED) {
             sleep(LOGGING);
             loop.runUntil(cluster.lookAtNodes());
             transcript.amendLast(log.lines(), /* isOptional= */ false);
         }
-        return outcome.join();
+        return outcome.join().completion();
     }
 
     private void sleep(Duration time) {

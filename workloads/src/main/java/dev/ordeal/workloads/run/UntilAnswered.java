@@ -63,7 +63,7 @@ final class UntilAnswered {
                             ? clients.free(next.client, next.operation)
                             : clients.freeAt(next.node);
             if (free.isPresent()) {
-                clients.begin(free.get(), next.operation, completion -> ended(next, completion));
+                clients.send(free.get(), next.operation, result -> ended(next, result));
                 continue;
             }
             waiting.add(next);
@@ -74,10 +74,10 @@ final class UntilAnswered {
         waiting.reversed().forEach(due::addFirst);
     }
 
-    private void ended(Next next, Completion completion) {
-        if (!workload.isAnswer(completion)) {
+    private void ended(Next next, CallResult result) {
+        if (!result.isAnswerIn(workload)) {
             failed.add(new Next(next.operation, next.client + 1, next.node));
-        } else if (completion instanceof Completion.Ok seen && workload.readAgain(seen)) {
+        } else if (result.completion() instanceof Completion.Ok seen && workload.readAgain(seen)) {
             due.addFirst(next);
         }
         beginWhileFree();

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.KeyProbe;
 import dev.ordeal.checker.history.NemesisCodec;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -77,6 +78,9 @@ public record ReplayComparison(RunDirectory recorded, RunDirectory replayed) {
             NemesisCodec.NEWER_KEYS.stream()
                     .filter(key -> !recorded.path("value").has(key))
                     .forEach(value::remove);
+        }
+        if (replayed instanceof ObjectNode line) {
+            Responses.KEYS.stream().filter(key -> !recorded.has(key)).forEach(line::remove);
         }
         return replayed;
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.workloads.workload;
 
-import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -72,8 +71,7 @@ public record DescribedWorkload(String name, @Nullable OwnLoad load, int keyCoun
     public boolean isAnswer(Completion completion) {
         return completion instanceof Completion.Failed
                 ? areCommands()
-                : !(completion instanceof Completion.Unknown(String why))
-                        || FlowErrors.isRefusal(why);
+                : !(completion instanceof Completion.Unknown);
     }
 
     /// Commands have no key, and count as being on the first.

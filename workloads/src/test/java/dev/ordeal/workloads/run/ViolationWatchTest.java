@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.history.HistoryInMemory;
+import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cancellable;
@@ -40,7 +41,7 @@ final class ViolationWatchTest {
 
     private void happens(Operation operation, Completion completion) {
         recorder.invoke(operations++, operation, "n1", Optional.empty());
-        recorder.complete(operations - 1, operation, completion);
+        recorder.complete(operations - 1, operation, new CallResult(completion, Responses.NONE));
     }
 
     private void reads(int times, String value) {

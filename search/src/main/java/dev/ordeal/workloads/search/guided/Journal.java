@@ -39,8 +39,6 @@ public final class Journal implements AutoCloseable {
     /// The version of the format, and the fingerprints of the programs. Version 1 did not have this file.
     private static final String HEADER = "search.json";
 
-    private static final int VERSION = 3;
-
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// @param discoveries the bugs that this try was the first to show; version 1 had at most one, as `discovery`
@@ -102,7 +100,7 @@ public final class Journal implements AutoCloseable {
     public static Journal resume(Path directory, RunSpec spec, Consumer<String> notes) {
         Journal journal = new Journal(directory, spec);
         try {
-            StoredJson.find(directory.resolve(HEADER), ProgramFingerprints.class, VERSION)
+            StoredJson.find(directory.resolve(HEADER), ProgramFingerprints.class)
                     .ifPresentOrElse(
                             stored -> journal.programs = stored,
                             () ->
@@ -162,7 +160,7 @@ public final class Journal implements AutoCloseable {
     }
 
     private void writeHeader() {
-        StoredJson.write(directory.resolve(HEADER), programs, VERSION);
+        StoredJson.write(directory.resolve(HEADER), programs);
     }
 
     /// A copy of the corpus that the search started from, so that it draws the same plans when it is resumed.

@@ -1,0 +1,46 @@
+package dev.ordeal.nemesis.client;
+
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.checker.history.Responses;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Collects the [Responses] of one operation on its client's thread. The runner reads it when the operation ends, also if the client hangs.
+@Internal
+public final class ResponseLog {
+    private final List<Responses.Response> all = new ArrayList<>();
+    private int status;
+    private int retryAfterSeconds;
+    private String nextPage = "";
+    private @Nullable ErrorKind errorKind;
+
+    public synchronized void add(Responses.Response response) {
+        all.add(response);
+    }
+
+    /// Notes the response on which the outcome rests so far.
+    public synchronized void decidedBy(int status, int retryAfterSeconds, String nextPage) {
+        this.status = status;
+        this.retryAfterSeconds = retryAfterSeconds;
+        this.nextPage = nextPage;
+    }
+
+    public synchronized void failedWith(ErrorKind kind) {
+        errorKind = kind;
+    }
+
+    /// The responses so far. Only an operation that has failed or is unknown has a kind of error.
+    public synchronized Responses responses(Completion outcome) {
+        boolean hasError =
+                outcome instanceof Completion.Failed || outcome instanceof Completion.Unknown;
+        return new Responses(
+                status,
+                all,
+                hasError ? Objects.requireNonNullElse(errorKind, ErrorKind.OTHER) : null,
+                retryAfterSeconds,
+                nextPage);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.ordeal.workloads.run;
+
+import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.checker.history.Responses;
+import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.workloads.workload.Workload;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// How an operation ended: its outcome, and the application's responses.
+record CallResult(Completion completion, Responses responses) {
+    /// Also a flow that was refused halfway has got a regular answer.
+    boolean isAnswerIn(Workload workload) {
+        return workload.isAnswer(completion) || responses.errorKind() == ErrorKind.REFUSED_HALFWAY;
+    }
+
+    boolean isRejection() {
+        return responses.errorKind() == ErrorKind.REJECTED;
+    }
+
+    /// Whether the application did not get to an answer of its own. A client program that reports a definite failure, such as "sold
+    /// out", has usually got one.
+    boolean isUnserved() {
+        return switch (Objects.requireNonNullElse(responses.errorKind(), ErrorKind.OTHER)) {
+            case REFUSED_HALFWAY, REJECTED, UNEXPECTED_RESPONSE -> false;
+            case NOT_SERVED -> true;
+            case OTHER -> completion instanceof Completion.Unknown;
+        };
+    }
+
+    @Nullable String error() {
+        return switch (completion) {
+            case Completion.Ok done -> null;
+            case Completion.Refused refused -> null;
+            case Completion.Failed(String why) -> why;
+            case Completion.Unknown(String why) -> why;
+        };
+    }
+}
