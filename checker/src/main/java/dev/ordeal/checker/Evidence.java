@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param unknownOutcomes the nodes' records of relevant operations without a response
 /// @param steps for a cycle of transactions: why each comes before the next, and the last before the first; otherwise empty
 /// @param site what failed and where, if that says more than the kind
+/// @param rows the rows that the sentence quotes, if a check without code has found some
 public record Evidence(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String kind,
         String sentence,
@@ -29,7 +30,9 @@ public record Evidence(
         List<UnknownOutcome> unknownOutcomes,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> steps,
         @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
-                @Nullable FailureSite site) {
+                @Nullable FailureSite site,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
+                @Nullable OffendingRows rows) {
     public Evidence {
         sentence = Printable.line(sentence);
         operations = List.copyOf(operations);
@@ -46,7 +49,7 @@ public record Evidence(
             List<NodeFact> nodeFacts,
             List<UnknownOutcome> unknownOutcomes,
             List<String> steps) {
-        this(kind, sentence, operations, nodeFacts, unknownOutcomes, steps, null);
+        this(kind, sentence, operations, nodeFacts, unknownOutcomes, steps, null, null);
     }
 
     /// Evidence for a violation without a name.
@@ -69,15 +72,22 @@ public record Evidence(
     }
 
     Evidence with(List<UnknownOutcome> outcomes) {
-        return new Evidence(kind, sentence, operations, nodeFacts, outcomes, steps, site);
+        return new Evidence(kind, sentence, operations, nodeFacts, outcomes, steps, site, rows);
     }
 
     Evidence at(@Nullable FailureSite other) {
-        return new Evidence(kind, sentence, operations, nodeFacts, unknownOutcomes, steps, other);
+        return new Evidence(
+                kind, sentence, operations, nodeFacts, unknownOutcomes, steps, other, rows);
+    }
+
+    @Internal
+    public Evidence withRows(@Nullable OffendingRows others) {
+        return new Evidence(
+                kind, sentence, operations, nodeFacts, unknownOutcomes, steps, site, others);
     }
 
     @Internal
     public Evidence withNodeFacts(List<NodeFact> facts) {
-        return new Evidence(kind, sentence, operations, facts, unknownOutcomes, steps, site);
+        return new Evidence(kind, sentence, operations, facts, unknownOutcomes, steps, site, rows);
     }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.checker.declared;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
@@ -212,6 +213,10 @@ final class ExpectedRows {
                                         .formatted(
                                                 lookup.text(),
                                                 Cells.shown(lookup.rowsIn(answer).getFirst())),
+                                OffendingRows.of(
+                                        "no row",
+                                        lookup.text() + " was reported as not done, but has a row",
+                                        lookup.rowsIn(answer)),
                                 () -> Stream.of(lookup.call(), answer.read())));
     }
 
@@ -230,15 +235,13 @@ final class ExpectedRows {
             reportLost(copy.second, answer, inspection);
         }
         if (!ofFirst.isEmpty() && !ofSecond.isEmpty() && !ofFirst.containsAll(ofSecond)) {
+            String seen = copy.first.text() + " was sent twice, and each copy made a row";
+            List<JsonNode> rows =
+                    Stream.concat(ofFirst.stream(), ofSecond.stream()).distinct().toList();
             inspection.wrong(
                     "duplicate",
-                    "%s was sent twice, and each copy made a row: %s"
-                            .formatted(
-                                    copy.first.text(),
-                                    Cells.shown(
-                                            Stream.concat(ofFirst.stream(), ofSecond.stream())
-                                                    .distinct()
-                                                    .toList())),
+                    seen + ": " + Cells.shown(rows),
+                    OffendingRows.of("one row", seen, rows),
                     () -> Stream.of(copy.first.call(), answer.read()));
         }
     }

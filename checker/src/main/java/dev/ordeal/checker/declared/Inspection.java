@@ -2,6 +2,7 @@ package dev.ordeal.checker.declared;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
@@ -209,30 +210,50 @@ public final class Inspection {
 
     /// Reports what no later work can excuse.
     void wrong(String kind, String sentence, Supplier<Stream<Operation>> operations) {
-        report(wrong, kind, () -> sentence, operations);
+        report(wrong, kind, () -> sentence, null, operations);
+    }
+
+    /// The same for a sentence that quotes rows.
+    void wrong(
+            String kind,
+            String sentence,
+            OffendingRows rows,
+            Supplier<Stream<Operation>> operations) {
+        report(wrong, kind, () -> sentence, rows, operations);
     }
 
     /// Reports work that was not done when the check read. Only the first few pieces of evidence are made.
     void missing(String kind, Supplier<String> sentence, Supplier<Stream<Operation>> operations) {
-        report(missing, kind, sentence, operations);
+        report(missing, kind, sentence, null, operations);
+    }
+
+    /// The same for a sentence that quotes rows.
+    void missing(
+            String kind,
+            Supplier<String> sentence,
+            OffendingRows rows,
+            Supplier<Stream<Operation>> operations) {
+        report(missing, kind, sentence, rows, operations);
     }
 
     /// Reports what may be missing, where the description does not say enough. Later work can settle it; otherwise the check is undecided.
     void unclear(String sentence, Operation operation) {
-        report(unclear, "", () -> sentence, () -> Stream.of(operation));
+        report(unclear, "", () -> sentence, null, () -> Stream.of(operation));
     }
 
     private void report(
             List<Evidence> evidence,
             String kind,
             Supplier<String> sentence,
+            @Nullable OffendingRows rows,
             Supplier<Stream<Operation>> operations) {
         if (evidence.size() < MAX_SHOWN) {
             evidence.add(
                     new Evidence(
-                            kind,
-                            check.name() + ": " + sentence.get(),
-                            operations.get().map(Operation::index).distinct().toList()));
+                                    kind,
+                                    check.name() + ": " + sentence.get(),
+                                    operations.get().map(Operation::index).distinct().toList())
+                            .withRows(rows));
         }
     }
 

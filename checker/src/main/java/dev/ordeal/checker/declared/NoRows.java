@@ -1,6 +1,7 @@
 package dev.ordeal.checker.declared;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.OffendingRows;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,14 +25,12 @@ public record NoRows(String query) implements Promise {
                                     answer.ofKey(),
                                     Cells.shown(rows)));
             if (!rows.isEmpty()) {
+                String seen = "the query found " + Cells.rowCount(rows.size()) + answer.ofKey();
                 inspection.missing(
                         inspection.check.name(),
-                        () ->
-                                "the query found %s%s: %s"
-                                        .formatted(
-                                                Cells.rowCount(rows.size()),
-                                                answer.ofKey(),
-                                                Cells.shown(rows)),
+                        () -> seen + ": " + Cells.shown(rows),
+                        OffendingRows.of(
+                                "no rows" + inspection.check.conditionText(Map.of()), seen, rows),
                         () ->
                                 Stream.concat(
                                         inspection.originsOf(rows.getFirst(), query),

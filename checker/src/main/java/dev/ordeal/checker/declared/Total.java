@@ -21,9 +21,6 @@ import java.util.stream.Stream;
 public record Total(
         SortedMap<String, String> amounts, String initial, String sum, boolean countsRows)
         implements Promise {
-    /// How many of the last operations the evidence names.
-    private static final int SHOWN = 5;
-
     private record Range(BigDecimal least, BigDecimal most) {
         Range plus(BigDecimal amount) {
             return new Range(least.add(amount), most.add(amount));
@@ -132,11 +129,8 @@ public record Total(
                                 calls.size() - unknown,
                                 unknown,
                                 allowed.text());
-        Supplier<Stream<Operation>> shown =
-                () ->
-                        Stream.concat(
-                                calls.stream().skip(Math.max(0, calls.size() - SHOWN)),
-                                Stream.of(answer.read()));
+        // A total does not tell which operation is missing from it.
+        Supplier<Stream<Operation>> shown = () -> Stream.of(answer.read());
         if (whileWorking.contains(total)) {
             String change =
                     inspection.hasPassedEarlier()

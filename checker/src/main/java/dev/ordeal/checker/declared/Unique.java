@@ -1,6 +1,7 @@
 package dev.ordeal.checker.declared;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
@@ -175,16 +176,15 @@ public record Unique(List<String> pointers, String resultsOf, int afterStep) imp
                                         .strip())
                         .collect(Collectors.joining(", "));
         List<Seen> pair = equal.subList(0, 2);
+        String seen = what + " is there " + equal.size() + " times";
+        List<JsonNode> rows = equal.stream().map(Seen::row).toList();
         inspection.wrong(
                 "duplicate",
-                "%s is there %s times: %s"
-                        .formatted(
-                                what,
-                                equal.size(),
-                                Cells.shown(equal.stream().map(Seen::row).toList())),
+                seen + ": " + Cells.shown(rows),
+                OffendingRows.of("no duplicate", seen, rows),
                 () ->
                         Stream.concat(
-                                pair.stream().flatMap(seen -> inspection.originsOf(seen.row, "")),
+                                pair.stream().flatMap(one -> inspection.originsOf(one.row, "")),
                                 pair.stream().map(Seen::read)));
     }
 }
