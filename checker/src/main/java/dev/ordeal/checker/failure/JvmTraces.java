@@ -14,7 +14,7 @@ final class JvmTraces {
             Pattern.compile("\\s+at (?:[^\\s(]*/)?([^\\s(/]+\\.[^\\s(/]+)\\([^()]*\\).*");
     private static final Pattern EXCEPTION =
             Pattern.compile(
-                    "(?:^|\\s)((?:[a-z_]\\w*\\.)*[A-Z][\\w$]*(?:Exception|Error|Throwable)|(?:[a-z_]\\w*\\.)+[A-Z][\\w$]*)(?:: (.*)|:?$)");
+                    "(?:^|\\s)((?<=in thread \"[^\"]{0,99}\" |Caused by: )[A-Z][\\w$]*|(?:[a-z_]\\w*\\.)*[A-Z][\\w$]*(?:Exception|Error|Throwable)|(?:[a-z_]\\w*\\.)+[A-Z][\\w$]*)(?:: (.*)|:?$)");
     private static final String CAUSED_BY = "Caused by: ";
 
     /// The compiler numbers lambdas and anonymous classes in the order of the source.

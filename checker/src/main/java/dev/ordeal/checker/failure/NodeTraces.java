@@ -19,6 +19,9 @@ final class NodeTraces {
             Pattern.compile(
                     "(?:^|[\\s\\[])(\\w*(?:Error|Exception)|error)(?: \\[\\w+])?(?:: ((?:\\w+ )?(E[A-Z]{3,}\\b)?.*)|$)");
 
+    /// An error whose name does not say that it is one, such as `NotFound`.
+    private static final Pattern NAMED = Pattern.compile("([A-Z]\\w*)(?:: (.*))?");
+
     /// What V8 calls a function without a name.
     private static final Pattern ANONYMOUS =
             Pattern.compile(".*<anonymous>|Timeout\\._onTimeout|Immediate\\._onImmediate");
@@ -55,7 +58,12 @@ final class NodeTraces {
                 return Optional.of(new StackTrace(start, end, kind, message, frames));
             }
         }
-        return Optional.empty();
+        Matcher named = NAMED.matcher(firstCall > 0 ? lines.get(firstCall - 1) : "");
+        if (!named.matches()) {
+            return Optional.empty();
+        }
+        String message = Objects.requireNonNullElse(named.group(2), "");
+        return Optional.of(new StackTrace(firstCall - 1, end, named.group(1), message, frames));
     }
 
     /// The properties of an error follow its calls in braces.

@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 /// Reads the tracebacks of Python.
 final class PythonTraces {
     private static final String START = "Traceback (most recent call last):";
+    private static final String GROUP_START = "Exception Group " + START;
+    private static final Pattern BOX = Pattern.compile(" +[|+] ?");
     private static final String CAUSED = "The above exception was the direct cause";
     private static final String WHILE_HANDLING = "During handling of the above exception";
     private static final Pattern FRAME =
@@ -57,6 +59,9 @@ final class PythonTraces {
         if (!lines.get(start).endsWith(START)) {
             return Optional.empty();
         }
+        if (lines.get(start).endsWith(GROUP_START)) {
+            return ofGroup(lines, start);
+        }
         List<Frame> frames = new ArrayList<>();
         int line = start + 1;
         for (; line < lines.size() && lines.get(line).startsWith(" "); line++) {
@@ -71,6 +76,21 @@ final class PythonTraces {
         }
         String message = Objects.requireNonNullElse(exception.group(2), "");
         return Optional.of(new StackTrace(start, line + 1, exception.group(1), message, frames));
+    }
+
+    /// Reads the first exception of a group, such as that of a `TaskGroup`. The group's own frames and message are the same for all tasks.
+    private static Optional<StackTrace> ofGroup(List<String> lines, int start) {
+        List<String> unboxed = new ArrayList<>();
+        for (String line : lines.subList(start + 1, lines.size())) {
+            Matcher box = BOX.matcher(line);
+            if (!box.lookingAt()) {
+                break;
+            }
+            unboxed.add(line.substring(box.end()));
+        }
+        int first = unboxed.indexOf(START);
+        return (first < 0 ? Optional.<StackTrace>empty() : at(unboxed, first))
+                .map(trace -> trace.spanning(start, start + 1 + unboxed.size()));
     }
 
     private static Frame frame(String path, String function) {
