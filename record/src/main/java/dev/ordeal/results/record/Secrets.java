@@ -36,10 +36,19 @@ public final class Secrets {
     private static final String TOKEN =
             "secret|token|credentials?|(?:api|access|secret|private|master|signing|encryption|licen[cs]e)[_-]?key|[_-]auth|[cx]srf|jwt|session(?:_?id)?|\\bsid";
     private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i)(pass|" + PASSWORD + "|" + TOKEN + ")(_|$)");
+            Pattern.compile(
+                    "(?i)((?<!by)pass|(db|root|admin)pwd?|"
+                            + PASSWORD
+                            + "|"
+                            + TOKEN
+                            + ")\\d*(_|$)");
 
     /// A key may open something, or only name something, as `ROUTING_KEY=orders` does. Its value decides.
     private static final Pattern KEY_NAME = Pattern.compile("_KEY(_|$)");
+
+    /// These are secrets only if their values [look random][#looksRandom].
+    private static final Pattern DOUBTFUL_NAME =
+            Pattern.compile("(?i)(^|[_.])(keys?|pat|salt|pepper|cookie)$");
 
     private static final Pattern ONE_WORD = Pattern.compile("[A-Z]?[a-z]{1,10}");
     private static final Pattern NAMING_KEY =
@@ -57,7 +66,8 @@ public final class Secrets {
 
     private static final Pattern SETTING_NAME =
             Pattern.compile(
-                    "(?i)_(file|path|dir|url|sock|method|type|name|header|user|username|host|driver|store)$|^(XDG|DBUS|DESKTOP|GNOME)_");
+                    "(?i)_(file|path|dir|url|sock|method|type|name|header|user|username|host|driver|store|engine|backend|provider|table|prefix|domain|algorithm|hasher|issuer|audience|ttl|timeout)$"
+                            + "|^(XDG|DBUS|DESKTOP|GNOME)_");
 
     /// Reports need the names of services, users and databases, even if one is also used as a password.
     private static final Pattern PUBLIC_NAME =
@@ -170,6 +180,7 @@ public final class Secrets {
             }
         } else if (PUBLIC_NAME.matcher(name).matches()) {
             publicNames.add(value);
+            addLabelled(value); // `DATABASE` may also be a URL or a connection string.
         } else if (isSecret(name, value)) {
             add(value);
         } else {
@@ -186,7 +197,8 @@ public final class Secrets {
                 ONE_WORD.matcher(value).matches()
                         || (NAMING_KEY.matcher(name).find() && !looksRandom(value));
         return SECRET_NAME.matcher(name).find()
-                || (KEY_NAME.matcher(name).find() && !namesSomething);
+                || (KEY_NAME.matcher(name).find() && !namesSomething)
+                || (DOUBTFUL_NAME.matcher(name).find() && looksRandom(value));
     }
 
     private void addKeysInPaths(String name, String value) {
