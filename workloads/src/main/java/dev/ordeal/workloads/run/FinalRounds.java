@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.run;
 
 import dev.ordeal.checker.Finding;
-import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.LateWork;
 import dev.ordeal.checker.history.History;
@@ -11,24 +10,24 @@ import dev.ordeal.workloads.plan.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The end of a run with checks of the user: it reads, and reads again later while the checks miss nothing but work, or if the plan says
-/// so. The history gets all reads of declared checks, the operations of the end only from the last round, and a note for each wait.
+/// The end of a run with checks of the user: it reads and waits as its [ReadSchedule] says. The history gets all reads of declared checks,
+/// the operations of the end only from the last round, and a note for each wait.
 final class FinalRounds {
     private final Cluster cluster;
     private final Recorder recorder;
     private final DraftHistory draft;
     private final Supplier<CheckReads> reads;
+    private final Scenario plan;
     private final List<DeclaredCheck> declared;
     private final List<String> ignored;
     private final Patience patience;
-    private final Duration plannedWait;
+
     private final boolean hasLegacyReads;
 
     /// Judges each round, which then includes the operations of the end; null: these run only once.
@@ -40,6 +39,7 @@ final class FinalRounds {
             Recorder recorder,
             Supplier<CheckReads> reads,
             @Nullable Function<DraftHistory, List<Finding>> programs) {
+        this.plan = plan;
         this.cluster = cluster;
         this.recorder = recorder;
         this.reads = reads;
@@ -48,69 +48,65 @@ final class FinalRounds {
         declared = plan.spec().finalChecks().declared();
         ignored = plan.rules().ignoredChecks();
         patience = Patience.of(plan);
-        plannedWait = Patience.plannedWait(plan.spec(), plan.rules());
+
         hasLegacyReads = plan.rules().hasLegacyReads();
     }
 
     /// @param waited the pause since healing
     /// @param last carries out the operations of the end
     CompletableFuture<Void> run(Duration waited, Supplier<CompletableFuture<Void>> last) {
+        ReadSchedule schedule = new ReadSchedule(plan, waited, patience.longest());
         return programs == null
                 ? last.get()
                         .thenCompose(done ->
-                                round(waited, () -> CompletableFuture.completedFuture(null)))
-                : round(waited, last);
+                                round(
+                                        schedule,
+                                        schedule.first(),
+                                        () -> CompletableFuture.completedFuture(null)))
+                : round(schedule, schedule.first(), last);
     }
 
     private CompletableFuture<Void> round(
-            Duration waited, Supplier<CompletableFuture<Void>> repeated) {
+            ReadSchedule schedule,
+            ReadSchedule.Step step,
+            Supplier<CompletableFuture<Void>> repeated) {
         draft.hold();
         return repeated.get()
-                .thenCompose(done -> read())
-                .thenCompose(done -> waitIfLate(waited, repeated));
+                .thenCompose(done -> read(step.checks()))
+                .thenCompose(done -> goOn(schedule, repeated));
     }
 
-    private CompletableFuture<Void> read() {
+    private CompletableFuture<Void> read(List<DeclaredCheck> checks) {
         History history = draft.history();
         List<DeclaredCheck.Read> required =
-                declared.stream().flatMap(check -> check.reads(history).stream()).toList();
+                checks.stream().flatMap(check -> check.reads(history).stream()).toList();
         List<DeclaredCheck.Read> optional =
-                declared.stream()
+                checks.stream()
                         .filter(check -> !hasLegacyReads)
                         .flatMap(check -> check.optionalReads(history).stream())
                         .toList();
         return reads.get().run(required).thenCompose(done -> reads.get().runOnce(optional));
     }
 
-    private CompletableFuture<Void> waitIfLate(
-            Duration waited, Supplier<CompletableFuture<Void>> repeated) {
-        Duration next = patience.readAfter(waited).orElse(null);
-        List<Finding> findings = next == null ? List.of() : findings();
-        Optional<String> missing = LateWork.pending(findings);
-        if (next != null && missing.isPresent()) {
-            return roundAfter(waited, next, LateWork.note(next, waited, missing.get()), repeated);
+    private CompletableFuture<Void> goOn(
+            ReadSchedule schedule, Supplier<CompletableFuture<Void>> repeated) {
+        ReadSchedule.Step step = schedule.next(this::findings).orElse(null);
+        if (step == null) {
+            draft.commit();
+            return CompletableFuture.completedFuture(null);
         }
-        if (waited.compareTo(plannedWait) < 0 && new Judgement(findings).violated().isEmpty()) {
-            return roundAfter(waited, plannedWait, LateWork.noteOfLateRead(plannedWait), repeated);
-        }
-        draft.commit();
-        return CompletableFuture.completedFuture(null);
+        return step.before()
+                .map(wait -> waitFor(wait).thenCompose(later -> round(schedule, step, repeated)))
+                .orElseGet(() -> read(step.checks()).thenCompose(done -> goOn(schedule, repeated)));
     }
 
-    private CompletableFuture<Void> roundAfter(
-            Duration waited,
-            Duration next,
-            String note,
-            Supplier<CompletableFuture<Void>> repeated) {
+    private CompletableFuture<Void> waitFor(ReadSchedule.Wait wait) {
         draft.drop(
                 !hasLegacyReads
                         ? Set.of(DraftHistory.Part.WORKLOAD)
                         : Set.of(DraftHistory.Part.WORKLOAD, DraftHistory.Part.CHECK_READ));
-        return sleep(cluster, next.minus(waited))
-                .thenCompose(later -> {
-                    recorder.add(now -> LateWork.event(now, note));
-                    return round(next, repeated);
-                });
+        return sleep(cluster, wait.length())
+                .thenRun(() -> recorder.add(now -> LateWork.event(now, wait.note())));
     }
 
     private List<Finding> findings() {

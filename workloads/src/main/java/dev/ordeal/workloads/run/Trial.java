@@ -28,9 +28,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Starts a cluster and sends each kind of operation once, without faults, and then evaluates the declared checks.
@@ -138,6 +138,35 @@ public final class Trial {
     /// Reads until no work is missing, or the time is over. The transcript keeps the last round.
     private List<Finding> judge(List<DeclaredCheck> declared, Duration waited) {
         int entries = transcript.entries().size();
+        ReadSchedule schedule =
+                new ReadSchedule(
+                        plan,
+                        waited,
+                        plan.spec().cluster().isVirtual()
+                                ? WAIT_IN_VIRTUAL_TIME
+                                : WAIT_IN_REAL_TIME);
+        Supplier<List<Finding>> findings =
+                () -> {
+                    History history = draft.history();
+                    return declared.stream()
+                            .map(check -> check.judge(history, Patience.of(plan).ofDeclared()))
+                            .toList();
+                };
+        for (ReadSchedule.Step step = schedule.first();
+                step != null;
+                step = schedule.next(findings).orElse(null)) {
+            step.before()
+                    .ifPresent(wait -> {
+                        transcript.keepFirst(entries);
+                        sleep(wait.length());
+                        recorder.add(now -> LateWork.event(now, wait.note()));
+                    });
+            read(step.checks());
+        }
+        return findings.get();
+    }
+
+    private void read(List<DeclaredCheck> declared) {
         History sent = draft.history();
         for (DeclaredCheck check : declared) {
             check.reads(sent).forEach(this::send);
@@ -146,26 +175,6 @@ public final class Trial {
                 transcript.amendLast(List.of(), /* isOptional= */ true);
             }
         }
-        Patience patience = Patience.of(plan);
-        History history = draft.history();
-        List<Finding> findings =
-                declared.stream()
-                        .map(check -> check.judge(history, patience.ofDeclared()))
-                        .toList();
-        Duration longest =
-                plan.spec().cluster().isVirtual() ? WAIT_IN_VIRTUAL_TIME : WAIT_IN_REAL_TIME;
-        Duration next =
-                patience.readAfter(waited)
-                        .filter(time -> time.compareTo(longest) <= 0)
-                        .orElse(null);
-        Optional<String> missing = LateWork.pending(findings);
-        if (next == null || missing.isEmpty()) {
-            return findings;
-        }
-        transcript.keepFirst(entries);
-        sleep(next.minus(waited));
-        recorder.add(now -> LateWork.event(now, LateWork.note(next, waited, missing.get())));
-        return judge(declared, next);
     }
 
     private void send(DeclaredCheck.Read read) {

@@ -2,6 +2,9 @@ package dev.ordeal.workloads.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Operation;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
@@ -13,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,6 +108,22 @@ final class LateWorkIT {
     }
 
     @Test
+    void aWaitRepeatsOnlyTheCheckThatMissesWorkAndThenAllOnce() throws IOException {
+        describe("30", DECLARED + "  once: {unique: /job, http: GET /ledger}");
+        ordeal(0, RUN + "virtual");
+        History history = Histories.readWritten(directory.resolve("results/latest/history.jsonl"));
+        List<Operation> reads =
+                history.operations().stream()
+                        .filter(operation -> operation.f().startsWith(Operation.OF_CHECK))
+                        .toList();
+        assertThat(reads)
+                .filteredOn(read -> read.f().endsWith("once"))
+                .hasSize(2)
+                .last()
+                .isEqualTo(reads.getLast());
+    }
+
+    @Test
     void settleIsTheDeadline() throws IOException {
         describe("30", DECLARED + "settle: 3s");
         assertThat(ordeal(1, RUN + "virtual"))
@@ -141,7 +161,8 @@ final class LateWorkIT {
                         ordeal(
                                 1,
                                 "explore operations --faults pause --tries 4 --shrink 0s --seed 1 --system DIR/ordeal.yaml --results DIR/results"))
-                .contains("is there 2 times");
+                .contains("is there 2 times")
+                .containsPattern("System calls: [1-9]");
     }
 
     @Test
