@@ -24,7 +24,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Tells whether the bug of a finding is still there. It replays the plan, and searches its [Variants] unless that shows the bug. It prints
@@ -62,7 +62,7 @@ public final class Retest {
     private boolean overrunsForVerdict = true;
     private @Nullable Long maxTries;
     private long seed = DEFAULT_SEED;
-    private IntConsumer progress = tries -> {};
+    private Consumer<String> progress = line -> {};
 
     /// Prepares a retest that records violated runs in `results`.
     public Retest(Path results, Cancellation cancellation) {
@@ -94,8 +94,8 @@ public final class Retest {
         return this;
     }
 
-    /// Tells the listener the number of tries after each one.
-    public Retest withProgress(IntConsumer listener) {
+    /// Gives the listener a line of progress after each try, and while a violation is confirmed, on any thread.
+    public Retest withProgress(Consumer<String> listener) {
         progress = listener;
         return this;
     }
@@ -120,7 +120,7 @@ public final class Retest {
                         // The search goes on, because one bug can have several symptoms.
                         firstOther.compareAndSet(null, tried);
                     }
-                    progress.accept(tally.tries());
+                    progress.accept("tries: " + tally.tries());
                     return !tally.isStillThere() && !tally.isHopeless();
                 };
         if (tally.missingCheck().isEmpty() && !cancellation.isCancelled()) {
@@ -171,6 +171,13 @@ public final class Retest {
         JudgedRun judged = tried.recorded;
         if (directory == null || judged == null) {
             return new Triage(results, cancellation)
+                    .watchedBy(
+                            new Triage.Listener() {
+                                @Override
+                                public void confirming(String state) {
+                                    progress.accept("repeating it in a new process, " + state);
+                                }
+                            })
                     .run(tried.run.plan(), bug)
                     .map(Confirmed.class::cast);
         }

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.triage;
 
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
@@ -29,12 +30,15 @@ import org.jspecify.annotations.Nullable;
 /// Takes a violated plan to a finding: shrinks it, recognizes a known bug, finds when the violation became inevitable, and confirms it in
 /// a recorded run. Without further settings it only confirms. It prints nothing.
 public final class Triage {
-    /// Follows a triage, on the thread that runs it.
+    /// Follows a triage. Unless stated otherwise, it is called on the thread that runs it.
     public interface Listener {
         default void note(String sentence) {}
 
         /// Is told the smallest plan so far, again and again.
         default void progress(int runs, Scenario smallest) {}
+
+        /// Is told how far the run is that confirms a violation in virtual time, on any thread.
+        default void confirming(String progress) {}
 
         /// Is told each run on real nodes, with its result in words.
         default void tried(int runs, Scenario plan, String result) {}
@@ -44,6 +48,15 @@ public final class Triage {
     ///
     /// @param smallest empty if no run showed the violation
     public record ByChance(ChanceShrinker.Result counts, Optional<Confirmed> smallest) {}
+
+    /// What is known of the faults that a violation needs.
+    private enum FaultKnowledge {
+        /// It needs the class of fault that its plan has.
+        CLASS,
+        NO_CLASS,
+        /// As `NO_CLASS`, and it may be another bug than the known one that it resembles.
+        LOST_WRITES_UNTESTED
+    }
 
     private static final TriageNotes NOT_SHRUNK =
             new TriageNotes(false, "it needs a shrunk plan, so allow more time with --shrink");
@@ -98,84 +111,80 @@ public final class Triage {
     /// @return empty if the violation did not repeat
     public Optional<Triaged> run(Scenario plan, BugId bug) throws InterruptedException {
         Shrunk shrunk = shrinkIfPossible(plan, bug).orElse(null);
-        Optional<Confirmed> confirmed = Optional.empty();
-        boolean knowsFaults = shrunk != null && shrunk.knowsFaults();
-        if (shrunk != null) {
-            Optional<Triaged> recognized = recognize(shrunk.violation());
-            if (recognized.isPresent()) {
-                return recognized;
-            }
-            if (!knowsFaults) {
-                recognized = recognize(shrunk.violation().notShrunk());
-                if (recognized.isPresent()) {
-                    if (!needsLostWrites(shrunk.violation())) {
-                        return recognized;
-                    }
-                    knowsFaults = true;
-                }
-            }
-            listener.note(
-                    "%s in %s to %s and %s"
-                            .formatted(
-                                    shrunk.end().inWords(),
-                                    Descriptions.many(shrunk.runs(), "run"),
-                                    Descriptions.many(shrunk.strikes(), "strike"),
-                                    Descriptions.many(shrunk.operations(), "operation")));
-            Optional<Inevitability> moment = explain(shrunk);
-            TriageNotes notes =
-                    new TriageNotes(
-                            shrunk.end() == Shrunk.End.MINIMAL,
-                            moment.isPresent() ? "" : whyNotExplained(shrunk));
-            confirmed =
-                    confirm(
-                            shrunk.scenario(),
-                            bug,
-                            "shrunk-",
-                            run -> {
-                                notes.write(run);
-                                moment.ifPresent(found -> found.write(run));
-                            });
-        }
+        Optional<Triaged> ofShrunk = shrunk == null ? Optional.empty() : conclude(shrunk, bug);
         // A triage that only confirms takes the plan as it is.
-        boolean hasFaultClass = maxRuns == 0 || (knowsFaults && confirmed.isPresent());
-        return confirmed
-                .or(() -> confirm(plan, bug, "", NOT_SHRUNK::write))
-                .map(found ->
-                        identify(
-                                hasFaultClass || isHiddenWithoutClass(found.violation())
-                                        ? found
-                                        : found.notShrunk()));
+        return ofShrunk.or(() ->
+                confirm(plan, bug, "", NOT_SHRUNK::write)
+                        .map(found -> identify(found, classify(found.violation(), maxRuns == 0))));
     }
 
-    private boolean isHiddenWithoutClass(Violation found) {
-        return recognize(found.notShrunk()).isPresent() && needsLostWrites(found);
-    }
-
-    /// Tests whether a violation disappears when the disks keep their writes. In a replicated system a missing fsync has the same symptoms
-    /// as many milder bugs, so these few runs are made even after the time for shrinking, before a known bug may hide it. The tries of an
-    /// application are too slow for that.
-    private boolean needsLostWrites(Violation found) {
-        Scenario plan = found.plan();
-        if (found.notShrunk().bug().needs() != FaultClass.UNKNOWN_WITH_LOST_WRITES
-                || plan.isApplicationTry()
-                || interrupt.isCancelled()) {
-            return false;
+    /// Empty if the recorded run does not show the bug.
+    private Optional<Triaged> conclude(Shrunk shrunk, BugId bug) throws InterruptedException {
+        Optional<Triaged> recognized = recognize(shrunk.violation(), FaultKnowledge.CLASS);
+        if (recognized.isPresent()) {
+            return recognized;
         }
-        Executor executor = Executor.of(plan, interrupt);
-        return new MilderFaults(plan, MilderFaults.toleratedIn(plan))
-                .withIntactDisks()
-                .noneMatch(
-                        milder -> found.bug().isIn(Try.of(milder, executor).outcome().judgement()));
+        FaultKnowledge knowledge = classify(shrunk.violation(), shrunk.knowsFaults());
+        recognized = recognize(shrunk.violation(), knowledge);
+        if (recognized.isPresent()) {
+            return recognized;
+        }
+        listener.note(
+                "%s in %s to %s and %s"
+                        .formatted(
+                                shrunk.end().inWords(),
+                                Descriptions.many(shrunk.runs(), "run"),
+                                Descriptions.many(shrunk.strikes(), "strike"),
+                                Descriptions.many(shrunk.operations(), "operation")));
+        Optional<Inevitability> moment = explain(shrunk);
+        TriageNotes notes =
+                new TriageNotes(
+                        shrunk.end() == Shrunk.End.MINIMAL,
+                        moment.isPresent() ? "" : whyNotExplained(shrunk));
+        return confirm(
+                        shrunk.scenario(),
+                        bug,
+                        "shrunk-",
+                        run -> {
+                            notes.write(run);
+                            moment.ifPresent(found -> found.write(run));
+                        })
+                .map(found -> identify(found, knowledge));
     }
 
-    private Triaged identify(Confirmed found) {
+    /// Tests for [LostWrites] if a known bug would otherwise match the violation.
+    ///
+    /// @param knowsFaults whether its plan has no harsher faults than it needs
+    private FaultKnowledge classify(Violation found, boolean knowsFaults) {
+        if (knowsFaults) {
+            return FaultKnowledge.CLASS;
+        }
+        if (!LostWrites.areInQuestion(found) || known.apply(found.notShrunk()).isEmpty()) {
+            return FaultKnowledge.NO_CLASS;
+        }
+        return switch (LostWrites.test(
+                found.plan(), found.bug(), Executor.of(found.plan(), interrupt))) {
+            case NEEDED -> FaultKnowledge.CLASS;
+            case NOT_NEEDED -> FaultKnowledge.NO_CLASS;
+            case UNTESTED -> FaultKnowledge.LOST_WRITES_UNTESTED;
+        };
+    }
+
+    private Triaged identify(Confirmed recorded, FaultKnowledge knowledge) {
+        Confirmed found = knowledge == FaultKnowledge.CLASS ? recorded : recorded.notShrunk();
         RunDirectory run = found.directory();
         TriageNotes.read(run).withBugId(found.signature().id()).write(run);
-        return recognize(found.violation()).orElse(found);
+        return recognize(recorded.violation(), knowledge).orElse(found);
     }
 
-    private Optional<Triaged> recognize(Violation violation) {
-        return known.apply(violation).map(signature -> new Triaged.Known(violation, signature));
+    private Optional<Triaged> recognize(Violation found, FaultKnowledge knowledge) {
+        Violation violation = knowledge == FaultKnowledge.CLASS ? found : found.notShrunk();
+        return known.apply(violation)
+                .map(signature ->
+                        new Triaged.Known(
+                                violation,
+                                signature,
+                                knowledge == FaultKnowledge.LOST_WRITES_UNTESTED));
     }
 
     /// As [#shrink], but empty also if there is no time, or the plan does not repeat exactly, or its first run fails.
@@ -297,24 +306,31 @@ public final class Triage {
 
     private Optional<Confirmed> confirm(
             Scenario plan, BugId bug, String prefix, Consumer<RunDirectory> addNotes) {
-        Session session = Session.begin(plan, results, prefix + plan.spec().title()).ofSearch();
+        Session session =
+                Session.begin(plan, results, prefix + plan.spec().title())
+                        .ofSearch()
+                        .repeating(judgement -> shownIn(judgement, plan, bug).isPresent())
+                        .withProgress(listener::confirming);
         addNotes.accept(session.directory());
         try {
             JudgedRun judged = Executor.of(plan).record(session);
-            // The judge has more time to explain a record than a try, and may then give the
-            // anomaly another name.
-            Stream<BugId> renamed =
-                    BugId.allIn(plan, judged.judgement()).stream()
-                            .filter(other ->
-                                    other.check().equals(bug.check())
-                                            && !Symptoms.isOfNodes(bug.check()));
-            return Stream.concat(Stream.of(bug), renamed)
-                    .flatMap(shown -> Violation.of(shown, plan, judged.judgement()).stream())
-                    .findFirst()
+            return shownIn(judged.judgement(), plan, bug)
                     .map(violation -> new Confirmed(violation, session.directory(), judged));
         } catch (ClusterException e) {
             listener.note("the repetition failed: " + Failure.inOneLine(e));
             return Optional.empty();
         }
+    }
+
+    /// The judge has more time to explain a record than a try, and may then give the anomaly another name.
+    private static Optional<Violation> shownIn(Judgement ofRecord, Scenario plan, BugId bug) {
+        Stream<BugId> renamed =
+                BugId.allIn(plan, ofRecord).stream()
+                        .filter(other ->
+                                other.check().equals(bug.check())
+                                        && !Symptoms.isOfNodes(bug.check()));
+        return Stream.concat(Stream.of(bug), renamed)
+                .flatMap(shown -> Violation.of(shown, plan, ofRecord).stream())
+                .findFirst();
     }
 }

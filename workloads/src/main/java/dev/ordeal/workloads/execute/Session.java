@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.execute;
 
 import dev.ordeal.checker.Judge;
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.HistoryWriter;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -63,6 +65,10 @@ public final class Session {
     Consumer<String> notes = note -> {};
     Consumer<String> progress = line -> {};
     boolean isOfSearch;
+
+    /// Whether a judgement has the violation that an earlier run of the plan showed; null: there was no such run.
+    @Nullable Predicate<Judgement> repeatsViolation;
+
     private Adaptation adaptation = (plan, cluster) -> plan;
     private Watcher watcher = (time, runner) -> () -> {};
     private boolean isAdapted;
@@ -141,6 +147,13 @@ public final class Session {
     /// kind once, over all runs.
     public Session ofSearch() {
         isOfSearch = true;
+        return this;
+    }
+
+    /// Makes this run the repetition of one that was violated. In virtual time it gets a new process, and is not repeated again if it
+    /// shows the same violation.
+    public Session repeating(Predicate<Judgement> hasSameViolation) {
+        repeatsViolation = hasSameViolation;
         return this;
     }
 

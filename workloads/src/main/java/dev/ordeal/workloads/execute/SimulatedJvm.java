@@ -163,6 +163,11 @@ final class SimulatedJvm implements AutoCloseable {
         }
     }
 
+    /// Takes it back after [#release]; false if it has ended, or somebody else has taken it.
+    boolean reclaim() {
+        return IDLE.remove(this);
+    }
+
     boolean isNew() {
         return runs == 0;
     }

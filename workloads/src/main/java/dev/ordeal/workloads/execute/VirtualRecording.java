@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Records one run in virtual time, and confirms a violation by repeating the run in a new process.
+/// Records one run in virtual time, and confirms a violation by repeating the run in a new process. A run that is itself such a
+/// [repetition][Session#repeating] needs no other.
 final class VirtualRecording {
     private static final String NOT_REPEATED =
             "this violation was not yet repeated in a new process. To confirm it: ";
@@ -33,6 +34,9 @@ final class VirtualRecording {
 
     /// The note on why the plan has a longer pause than at first, if it has.
     private List<String> lateWork = List.of();
+
+    /// The new process of a repetition; null for other runs.
+    private @Nullable SimulatedJvm ownJvm;
 
     VirtualRecording(Session session, Cancellation cancellation) {
         this.session = session;
@@ -52,12 +56,28 @@ final class VirtualRecording {
         session.replan(series.current());
         directory.publish();
         SimulatedJvm.Debugging debugging = session.debugging;
-        RepeatedRun run =
-                runIn(
-                        debugging == null
-                                ? SimulatedJvm.idleOrNew(options())
-                                : SimulatedJvm.start(options(), debugging));
-        return toEndOf(series, run);
+        try {
+            return toEndOf(
+                    series,
+                    runIn(
+                            debugging == null
+                                    ? nextJvm()
+                                    : SimulatedJvm.start(options(), debugging)));
+        } finally {
+            if (ownJvm != null && ownJvm.reclaim()) {
+                ownJvm.close();
+            }
+        }
+    }
+
+    private SimulatedJvm nextJvm() {
+        if (session.repeatsViolation == null) {
+            return SimulatedJvm.idleOrNew(options());
+        }
+        if (ownJvm == null || !ownJvm.reclaim()) {
+            ownJvm = SimulatedJvm.start(options());
+        }
+        return ownJvm;
     }
 
     /// The record is that of the last run of the series.
@@ -82,7 +102,7 @@ final class VirtualRecording {
         }
         session.replan(longer);
         UserChecks.write(directory, longer, series.earlier());
-        return toEndOf(series, runIn(SimulatedJvm.idleOrNew(options())));
+        return toEndOf(series, runIn(nextJvm()));
     }
 
     /// @return null if the run was cancelled or exceeded its limit, so that its record is cut
@@ -128,6 +148,11 @@ final class VirtualRecording {
         if (judged.judgement().violated().isEmpty()) {
             return judged;
         }
+        if (run != null
+                && session.repeatsViolation != null
+                && session.repeatsViolation.test(judged.judgement())) {
+            return withDiskNotes(judged);
+        }
         JudgedRun unrepeated =
                 noted(judged, List.of(NOT_REPEATED + Program.command("replay", directory.plan())));
         if (run == null || cancellation.isCancelled()) {
@@ -149,13 +174,7 @@ final class VirtualRecording {
             throw e;
         }
         if (difference.isEmpty()) {
-            Executor variants = new VirtualExecutor(cancellation);
-            return noted(
-                    judged,
-                    DiskNotes.ofViolation(
-                            session.plan(),
-                            directory,
-                            variant -> variants.run(variant).judgement().verdict()));
+            return withDiskNotes(judged);
         }
 
         writeNotes(List.of());
@@ -169,6 +188,16 @@ final class VirtualRecording {
         }
         RepeatedRun.setAside(directory, difference.get());
         return session.judge(cancellation);
+    }
+
+    private JudgedRun withDiskNotes(JudgedRun judged) {
+        Executor variants = new VirtualExecutor(cancellation);
+        return noted(
+                judged,
+                DiskNotes.ofViolation(
+                        session.plan(),
+                        directory,
+                        variant -> variants.run(variant).judgement().verdict()));
     }
 
     private JudgedRun judge() {

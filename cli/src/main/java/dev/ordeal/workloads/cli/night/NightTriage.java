@@ -95,6 +95,9 @@ final class NightTriage {
         boolean isDeterministic = Executor.of(plan).isDeterministic();
         Optional<Triaged> triaged =
                 isDeterministic ? triage(turn, plan).run(plan, violation.bug()) : Optional.empty();
+        if (triaged.orElse(null) instanceof Triaged.Known similar) {
+            similar.doubt().ifPresent(why -> turn.doubt(command + ": " + why));
+        }
         Violation smallest =
                 triaged.map(Triaged::violation)
                         .orElse(isDeterministic ? violation.notShrunk() : violation);
@@ -162,8 +165,13 @@ final class NightTriage {
                 found instanceof Confirmed confirmed
                         ? Optional.of(confirmed)
                         : new Triage(results, new Cancellation()).confirm(violation);
+        boolean isVirtual = violation.plan().spec().cluster().isVirtual();
         recorded.ifPresent(run ->
-                violations.keep(signature, violation.plan(), repeats(violation), run.judged()));
+                violations.keep(
+                        signature,
+                        violation.plan(),
+                        isVirtual ? "violated again in a new process" : repeats(violation),
+                        run.judged()));
     }
 
     private Triage triage(Turn turn, Scenario plan) {

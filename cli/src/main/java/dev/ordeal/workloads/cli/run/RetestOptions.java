@@ -66,7 +66,7 @@ public final class RetestOptions {
             retest.atMost(tries);
         }
         try (ProgressLine line = new ProgressLine(out)) {
-            return retest.withProgress(done -> line.printIfDue("tries: " + done))
+            return retest.withProgress(line::printIfDue)
                     .run(finding.with(rules.addTo(finding.plan())));
         }
     }

@@ -1,9 +1,11 @@
 package dev.ordeal.workloads.cli.run;
 
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.cli.terminal.ProgressLine;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.guided.Exploration;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.triage.Confirmed;
@@ -41,6 +43,16 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
                                     progress.behaviours(),
                                     progress.sinceNew().toSeconds()));
         }
+    }
+
+    @Override
+    public void progress(int runs, Scenario smallest) {
+        line.printIfDue("shrinking: " + Descriptions.many(runs, "run"));
+    }
+
+    @Override
+    public void confirming(String progress) {
+        line.printIfDue("repeating it in a new process, " + progress);
     }
 
     @Override
