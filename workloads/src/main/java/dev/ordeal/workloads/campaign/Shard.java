@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param number from 1 to `of`
 public record Shard(int number, int of) {
+    public static final Shard WHOLE = new Shard(1, 1);
+
     private static final Pattern FORM = Pattern.compile("(?:(\\d{1,9})|auto)(?:/(\\d{1,9}))?");
 
     /// The variables by which a service tells each of several parallel jobs which one it is.

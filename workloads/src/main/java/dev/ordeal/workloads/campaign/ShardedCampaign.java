@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 /// The shards of one campaign, as far as their results are there.
 ///
 /// @param shards those that are there, in their order; at least one
-public record ShardedCampaign(int of, List<ShardFile> shards) {
+/// @param files from which each was read
+public record ShardedCampaign(int of, List<ShardFile> shards, List<Path> files) {
     /// Reads results and groups them by campaign.
     ///
     /// @throws IOException if a file cannot be read, or a shard is there twice
@@ -32,9 +33,26 @@ public record ShardedCampaign(int of, List<ShardFile> shards) {
             }
         }
         return campaigns.values().stream()
-                .map(campaign -> campaign.values().stream().map(read::get).toList())
-                .map(shards -> new ShardedCampaign(shards.getFirst().shard().of(), shards))
+                .map(campaign -> List.copyOf(campaign.values()))
+                .map(paths -> of(paths.stream().map(read::get).toList(), paths))
                 .toList();
+    }
+
+    private static ShardedCampaign of(List<ShardFile> shards, List<Path> files) {
+        return new ShardedCampaign(shards.getFirst().shard().of(), shards, files);
+    }
+
+    /// The beginning of the names of its files.
+    public String title() {
+        return files.getFirst()
+                .getFileName()
+                .toString()
+                .replaceFirst("(-\\d+-of-\\d+)?\\.json$", "");
+    }
+
+    /// Where the other results of the shard at this index are, if they were collected together with its file.
+    public Path resultsOf(int index) {
+        return files.get(index).resolveSibling("..").normalize();
     }
 
     /// The numbers of the shards that are not there: `3, 7`. Empty if the campaign is complete.

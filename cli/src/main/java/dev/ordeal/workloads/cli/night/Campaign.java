@@ -62,6 +62,13 @@ record Campaign(
             return name().toLowerCase(Locale.ROOT);
         }
 
+        boolean drawsSeeds() {
+            return switch (this) {
+                case SIM, RUN, EXPLORE -> true;
+                case PLANS, SCOREBOARD, BOARD -> false;
+            };
+        }
+
         /// Whether a suite may set this option of the command, named without dashes.
         boolean allowsOption(String option) {
             return switch (this) {

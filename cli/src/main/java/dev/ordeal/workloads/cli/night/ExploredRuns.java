@@ -2,13 +2,16 @@ package dev.ordeal.workloads.cli.night;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
+import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.cli.run.ExploreCommand;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.guided.Exploration;
 import dev.ordeal.workloads.search.guided.Journal;
+import dev.ordeal.workloads.search.guided.SearchShard;
 import dev.ordeal.workloads.search.guided.SearchSummary;
 import dev.ordeal.workloads.search.guided.Space;
 import dev.ordeal.workloads.session.ExitCode;
@@ -24,7 +27,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Carries out campaigns of `ordeal explore`: the plans of earlier findings, and then a search for each combination of the options.
-record ExploredRuns(Violations violations, NightTriage triage, Path results, PrintWriter out) {
+record ExploredRuns(
+        Violations violations,
+        NightTriage triage,
+        Path results,
+        String night,
+        Shard shard,
+        PrintWriter out) {
     void search(Turn turn) throws InterruptedException {
         List<List<String>> combinations = turn.campaign().combinations();
         if (turn.finishedRuns() == 0) {
@@ -101,16 +110,22 @@ record ExploredRuns(Violations violations, NightTriage triage, Path results, Pri
                 };
         LinuxCluster.requireMachine();
         Space space = command.space(seed);
-        Path corpus = command.corpusFile(space, results);
+        Path corpus = command.corpusFile(space, shard, results);
+        Path directory = command.journalDirectory(space, results);
         SearchSummary summary;
-        try (Journal journal =
-                Journal.begin(command.journalDirectory(space, results), space.base(), corpus)) {
+        try (Journal journal = Journal.begin(directory, space.base(), corpus)) {
             Exploration exploration =
                     new Exploration(space, journal, results, violations.known(), listener);
             summary =
                     exploration.run(
                             new Threads(), budget, command.shrinking(space, budget), mostTries);
             exploration.saveCorpus(corpus);
+        }
+        if (!shard.equals(Shard.WHOLE)) {
+            NightShard.keepSearch(
+                    Night.folder(results, night),
+                    command.title(space),
+                    SearchShard.of(summary, directory));
         }
         summary.results().forEach((result, tries) -> turn.count(result, tries));
         // Triage may have taken the time of a search with findings.

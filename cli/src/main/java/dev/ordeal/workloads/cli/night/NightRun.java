@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.night;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
+import dev.ordeal.workloads.campaign.Shard;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -14,17 +15,19 @@ import java.util.Locale;
 final class NightRun {
     private final Suite suite;
     private final PrintWriter out;
-    private final long firstSeed;
+    private final String night;
+    private final Shard shard;
     private final Violations violations;
     private final Ledger ledger;
     private final Path results;
     private final NightTriage triage;
     private final BoardSearch boards;
 
-    NightRun(Suite suite, Path results, PrintWriter out, Progress begun, long firstSeed) {
+    NightRun(Suite suite, Path results, PrintWriter out, Progress begun, Shard shard) {
         this.suite = suite;
         this.out = out;
-        this.firstSeed = firstSeed;
+        this.shard = shard;
+        this.night = begun.night().night();
         this.violations = new Violations(begun, suite.known().keySet(), results, out);
         this.ledger = new Ledger(begun, violations, results);
         this.results = results;
@@ -45,13 +48,16 @@ final class NightRun {
     }
 
     private Night.Campaign carryOut(Campaign campaign) throws IOException, InterruptedException {
-        Turn.SeedOrder seeds = new Turn.SeedOrder(violations.failedSeeds(campaign), firstSeed);
+        Turn.SeedOrder seeds =
+                new Turn.SeedOrder(
+                        violations.failedSeeds(campaign), Nights.firstSeed(night, shard));
         Turn turn = new Turn(campaign, ledger, seeds, budgetSeconds(campaign));
         switch (campaign.kind()) {
             case SIM -> new SimulatedRuns(violations, triage).search(turn);
             case PLANS -> new StoredPlans(violations, triage, results, out).search(turn);
             case RUN -> new RecordedRuns(turn, triage, results, out).search();
-            case EXPLORE -> new ExploredRuns(violations, triage, results, out).search(turn);
+            case EXPLORE ->
+                    new ExploredRuns(violations, triage, results, night, shard, out).search(turn);
             case SCOREBOARD, BOARD -> boards.search(turn);
         }
         return turn.counts();

@@ -13,13 +13,18 @@ import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.JUnitReport;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.systems.fetch.Commands;
+import dev.ordeal.workloads.campaign.ShardedCampaign;
 import dev.ordeal.workloads.cli.check.Rejudging;
+import dev.ordeal.workloads.cli.run.MergedShards;
 import dev.ordeal.workloads.cli.terminal.JobSummary;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
+import dev.ordeal.workloads.cli.terminal.ShardOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -31,6 +36,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -60,7 +66,7 @@ import picocli.CommandLine.TypeConversionException;
             "  ordeal nightly suite.yaml --budget 10m",
             "  ordeal nightly --rejudge"
         })
-public final class NightlyCommand extends OrdealCommand {
+public final class NightlyCommand extends OrdealCommand implements MergedShards {
     /// GitHub shows at most ten annotations of a kind for each step.
     private static final int MAX_ANNOTATIONS = 10;
 
@@ -112,6 +118,7 @@ public final class NightlyCommand extends OrdealCommand {
         }
     }
 
+    @Mixin private ShardOption shard;
     @Mixin private ResultsOption results;
     @Mixin PluginsOption plugins;
 
@@ -135,12 +142,38 @@ public final class NightlyCommand extends OrdealCommand {
             if (judged.left() > 0) {
                 return judged.exitCode().number();
             }
-            Night night = carryOut(suite, Files.readString(file), judged);
+            String text = Files.readString(file);
+            Night night = carryOut(suite, text, judged);
+            writeShard(night, text);
             report(suite, night, Signatures.read(folder), Night.folder(folder, night.night()));
             ResultsSite site = new ResultsSite(folder);
             site.delete(site.beyond(suite.keep()));
             return judged.differences().isEmpty() ? night.exitCode() : judged.exitCode().number();
         }
+    }
+
+    /// The name of the file has no date, so that it replaces that of the night before.
+    private void writeShard(Night night, String suiteText) throws IOException {
+        if (shard.isGiven()) {
+            shard.write(
+                    "nightly",
+                    Map.of(
+                            "suite",
+                            suiteText.hashCode(),
+                            "revision",
+                            night.revision(),
+                            "date",
+                            Nights.date(night.night()).toString()),
+                    NightShard.of(night, Night.folder(results.folder(), night.night())),
+                    results.folder(),
+                    "nightly-" + night.suite().replaceAll("[^\\w.-]", "_"),
+                    out());
+        }
+    }
+
+    @Override
+    public ExitCode merge(ShardedCampaign campaign, Path records, PrintWriter out) {
+        return NightShard.merge(campaign, records, out);
     }
 
     private Rejudging judgeAgain() {
@@ -155,7 +188,7 @@ public final class NightlyCommand extends OrdealCommand {
         for (Campaign campaign : suite.campaigns()) {
             campaign.requireValid(commandLine().getParent());
         }
-        return budget == null ? suite : suite.within(budget);
+        return shard.of(budget == null ? suite : suite.within(budget), Suite::partOf);
     }
 
     private Night carryOut(Suite suite, String text, Rejudging judged)
@@ -163,13 +196,18 @@ public final class NightlyCommand extends OrdealCommand {
         Nights nights = new Nights(results.folder());
         LocalDate day = date == null ? LocalDate.now(ZoneId.systemDefault()) : date;
         String tested = revision == null ? commit() : revision;
-        Progress begun = nights.begin(suite.name(), text + suite.budget(), tested, day);
+        Progress begun =
+                nights.begin(
+                        suite.name(),
+                        text + suite.budget() + shard.of("", (none, part) -> " " + part),
+                        tested,
+                        day);
         String name = begun.night().night();
         long done = begun.done().values().stream().mapToLong(Long::longValue).sum();
         String goesOn =
                 String.format(Locale.ROOT, " was interrupted, and resumes after %,d runs", done);
         out().println("night " + name + (begun.done().isEmpty() ? "" : goesOn));
-        NightRun run = new NightRun(suite, results.folder(), out(), begun, Nights.firstSeed(name));
+        NightRun run = new NightRun(suite, results.folder(), out(), begun, shard.orWhole());
         List<String> notes = judged.differences().stream().map(Object::toString).toList();
         return nights.end(run.run(), suite, notes);
     }
@@ -197,15 +235,7 @@ public final class NightlyCommand extends OrdealCommand {
         }
         out().println();
         for (Seen seen : all) {
-            String issue = seen.issue().isEmpty() ? "" : ", " + seen.issue();
-            out().printf(
-                            Locale.ROOT,
-                            "%-5s %s  %s (%,d runs tonight)%s%n",
-                            seen.state(),
-                            seen.id(),
-                            seen.title(),
-                            seen.runs(),
-                            issue);
+            out().println(NightShard.line(seen));
             if (failing.contains(seen)) {
                 Sightings.Smallest run = signatures.find(seen.id()).orElseThrow().smallest();
                 run.story().forEach(line -> out().println("  " + line));

@@ -6,6 +6,7 @@ import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Signatures;
+import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.cli.night.Campaign.Kind;
 import dev.ordeal.workloads.search.Tally;
 import dev.ordeal.workloads.search.Tally.Conclusion;
@@ -81,12 +82,13 @@ record Nights(Path results) {
         return now.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    static long firstSeed(String night) {
+    /// The shards of a night divide the seeds of its date.
+    static long firstSeed(String night, Shard shard) {
         LocalDate date = date(night);
         String number = night.substring(date.toString().length()).replace("-", "");
         long earlier = number.isEmpty() ? 0 : Long.parseLong(number) - 1;
         long day = Long.parseLong(date.toString().replace("-", ""));
-        return day * SEEDS + earlier * SEEDS_OF_A_NIGHT + 1;
+        return day * SEEDS + shard.part(SEEDS, "seeds").from() + earlier * SEEDS_OF_A_NIGHT + 1;
     }
 
     /// Writes the memory and the summary. A night that is interrupted here ends again with the same result.

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.site.Retention;
 import dev.ordeal.systems.yaml.Section;
+import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.cli.terminal.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +49,22 @@ record Suite(
             case KNOWN -> failsOnUnlisted && !known.containsKey(seen.id());
             case GONE -> false;
         };
+    }
+
+    /// Only campaigns that draw seeds can be divided, so the first shard does all others.
+    ///
+    /// @throws IllegalArgumentException if that leaves this shard nothing to do
+    Suite partOf(Shard shard) {
+        List<Campaign> part =
+                campaigns.stream()
+                        .filter(campaign -> shard.number() == 1 || campaign.kind().drawsSeeds())
+                        .toList();
+        if (part.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--shard needs a suite with a campaign of explore, run or sim");
+        }
+        return new Suite(
+                name, budget, failsOnUnlisted, goneAfter, undecidedPercent, keep, known, part);
     }
 
     Suite within(Duration other) {

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.cli.run;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.jvm.LinuxCluster;
 import dev.ordeal.results.site.SearchPage;
+import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.MasterOption;
@@ -13,6 +14,7 @@ import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.guided.Exploration;
 import dev.ordeal.workloads.search.guided.Journal;
+import dev.ordeal.workloads.search.guided.SearchShard;
 import dev.ordeal.workloads.search.guided.SearchSummary;
 import dev.ordeal.workloads.search.guided.Space;
 import dev.ordeal.workloads.session.Program;
@@ -189,7 +191,7 @@ public final class ExploreCommand extends OrdealCommand {
         shard.write(
                 "explore",
                 Map.of("command", identity(), "seed", chosen),
-                summary,
+                SearchShard.of(summary, journalDirectory(space, record.results())).toJson(),
                 record.results(),
                 "explore-" + title(space, chosen),
                 messages);
@@ -222,8 +224,10 @@ public final class ExploreCommand extends OrdealCommand {
     }
 
     /// The file in which nights keep the corpus of searches with these options.
-    public Path corpusFile(Space space, Path results) {
-        return results.resolve("corpus").resolve(title(space) + ".json.gz");
+    public Path corpusFile(Space space, Shard part, Path results) {
+        String suffix =
+                part.equals(Shard.WHOLE) ? "" : "-%s-of-%s".formatted(part.number(), part.of());
+        return results.resolve("corpus").resolve(title(space) + suffix + ".json.gz");
     }
 
     private Journal openJournal(Space space) {
@@ -248,7 +252,8 @@ public final class ExploreCommand extends OrdealCommand {
         return title(space) + "-" + ofSeed;
     }
 
-    private String title(Space space) {
+    /// The same for all seeds and shards of a search with these options.
+    public String title(Space space) {
         String subject = space.base().with(List.of()).title().replace("-no-faults", "");
         return subject + "-" + HexFormat.of().toHexDigits(identity().hashCode());
     }

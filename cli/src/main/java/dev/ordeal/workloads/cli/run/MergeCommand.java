@@ -3,7 +3,6 @@ package dev.ordeal.workloads.cli.run;
 import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.campaign.ShardedCampaign;
 import dev.ordeal.workloads.cli.check.ResultTable;
-import dev.ordeal.workloads.cli.terminal.CommandSource;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.ShardOption;
@@ -14,8 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -24,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "merge",
         description = {
             "Combines the results of parallel jobs that ran with --shard.",
-            "It prints the results of all shards and the worst verdict. Violated seeds of sim are simulated again, to record them; other reports stay where they were produced."
+            "The shards of a search get one summary, one list of bugs and one page. Violated seeds of sim are simulated again, to record them; other reports stay where they were produced."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -74,8 +73,8 @@ public final class MergeCommand extends OrdealCommand {
                 switch (shards.getFirst().command()) {
                     case "check" -> ResultTable.print(shards, out());
                     case "run" -> runs(shards);
-                    case "explore" -> SearchText.merge(shards, out());
-                    default -> elsewhere(shards);
+                    case "explore" -> SearchMerge.merge(campaign, results.folder(), out());
+                    default -> elsewhere(campaign);
                 };
         if (campaign.missing().isEmpty()) {
             return code;
@@ -90,13 +89,13 @@ public final class MergeCommand extends OrdealCommand {
                 shards.stream().map(shard -> shard.results(SeveralResults.class)).toList(), out());
     }
 
-    private ExitCode elsewhere(List<ShardFile> shards) {
-        String name = shards.getFirst().command();
-        Supplier<Object> command = CommandSource.found().get(name);
-        if (command == null || !(command.get() instanceof MergedShards merged)) {
+    private ExitCode elsewhere(ShardedCampaign campaign) {
+        String name = campaign.shards().getFirst().command();
+        CommandLine command = commandLine().getParent().getSubcommands().get(name);
+        if (command == null || !(command.getCommand() instanceof MergedShards merged)) {
             throw new WrongArgument(
                     "these are results of %s, a command that this build of Ordeal lacks", name);
         }
-        return merged.merge(shards, results.folder(), out());
+        return merged.merge(campaign, results.folder(), out());
     }
 }

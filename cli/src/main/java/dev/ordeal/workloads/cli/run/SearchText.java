@@ -3,14 +3,11 @@ package dev.ordeal.workloads.cli.run;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.StoredJson;
-import dev.ordeal.virtual.world.SyscallCounter;
-import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.search.guided.Reach;
 import dev.ordeal.workloads.search.guided.SearchBounds;
 import dev.ordeal.workloads.search.guided.SearchSummary;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,16 +35,7 @@ final class SearchText {
                 summary.count(ExitCode.VIOLATED),
                 summary.count(ExitCode.UNDECIDED),
                 summary.count(ExitCode.FAILED));
-        SyscallCounter.Counts calls = summary.syscalls();
-        if (calls != null && calls.total() > 0) {
-            out.printf(
-                    Locale.ROOT,
-                    "System calls: %,d (%,d in starts, %,d under load and faults, %,d afterwards)%n",
-                    calls.total(),
-                    calls.inStart(),
-                    calls.inLoad(),
-                    calls.afterLoad());
-        }
+        summary.syscallsInWords().ifPresent(out::println);
         summary.doubts().stream()
                 .limit(MOST_DOUBTS)
                 .forEach(doubt ->
@@ -61,11 +49,16 @@ final class SearchText {
                 .forEach(found -> out.printf("  known: %s%n", Printable.line(found.label())));
         if (summary.discoveries().isEmpty() && summary.tries() > 0) {
             print(summary.reach(), out);
+            printBounds(summary, out);
             SearchBounds bounds = summary.bounds();
-            if (bounds != null) {
-                bounds.sentences().forEach(sentence -> out.println(Printable.line(sentence)));
-            }
             printCurve(summary.curve(), bounds != null && !bounds.grid().isEmpty(), out);
+        }
+    }
+
+    static void printBounds(SearchSummary summary, PrintWriter out) {
+        SearchBounds bounds = summary.bounds();
+        if (bounds != null) {
+            bounds.sentences().forEach(sentence -> out.println(Printable.line(sentence)));
         }
     }
 
@@ -135,26 +128,5 @@ final class SearchText {
                         .put("sentence", summary.sentence())
                         .put("tries", summary.tries());
         return json.setAll(StoredJson.JSON.<ObjectNode>valueToTree(summary));
-    }
-
-    /// Prints the result of each shard, and the worst verdict.
-    static ExitCode merge(List<ShardFile> shards, PrintWriter out) {
-        List<SearchSummary> summaries = new ArrayList<>();
-        for (ShardFile shard : shards) {
-            summaries.add(shard.results(SearchSummary.class));
-            out.println("shard " + shard.shard());
-            print(summaries.getLast(), out);
-        }
-        ExitCode worst = ExitCode.worst(summaries.stream().map(SearchSummary::exitCode).toList());
-        out.println(
-                worst == ExitCode.VALID
-                        ? "VALID: no violation in %s tries"
-                                .formatted(summaries.stream().mapToInt(SearchSummary::tries).sum())
-                        : verdict(
-                                summaries.stream()
-                                        .filter(summary -> summary.exitCode() == worst)
-                                        .findFirst()
-                                        .orElseThrow()));
-        return worst;
     }
 }

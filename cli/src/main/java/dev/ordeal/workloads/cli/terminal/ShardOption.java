@@ -37,6 +37,11 @@ public final class ShardOption {
         return shard != null;
     }
 
+    /// The only one of 1 if the option is not given.
+    public Shard orWhole() {
+        return shard == null ? Shard.WHOLE : shard;
+    }
+
     /// Whether this process does the first part, or all.
     public boolean isFirst() {
         return shard == null || shard.number() == 1;

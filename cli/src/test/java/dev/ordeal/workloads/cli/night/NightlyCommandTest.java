@@ -82,6 +82,33 @@ final class NightlyCommandTest {
     }
 
     @Test
+    void theShardsOfANightHaveTheirOwnSeedsAndOneListOfViolations() throws IOException {
+        Path suite =
+                Files.writeString(
+                        folder.resolve("suite.yaml"),
+                        "campaigns: {nodes: {run: register, system: primary-backup, cluster: sim, time: 2s, runs: 1, rate: 2000, keys: 1, bug: backup-reads}}");
+        String night =
+                "nightly %s --date 2026-03-01 --revision r --shard %s/2 --results %s/shard-%2$s";
+        String[] merge = {"merge", folder.toString(), "--results", folder + "/all"};
+
+        assertThat(ordeal(night.formatted(suite, 1, folder).split(" ")))
+                .as("%s%s", out, err)
+                .isOne();
+        assertThat(ordeal(merge)).isOne();
+        assertThat(out.toString()).contains("shard 2 of 2 is missing");
+
+        assertThat(ordeal(night.formatted(suite, 2, folder).split(" "))).isOne();
+        assertThat(ordeal(merge)).isOne();
+        assertThat(out.toString())
+                .containsOnlyOnce("NEW ")
+                .contains("(2 runs tonight)")
+                .endsWith("VIOLATED: 2 of 2 shards\n");
+        assertThat(Signatures.read(folder.resolve("shard-1")).all().getFirst().seeds())
+                .doesNotContainAnyElementsOf(
+                        Signatures.read(folder.resolve("shard-2")).all().getFirst().seeds());
+    }
+
+    @Test
     void aSuiteCanFailUntilAViolationIsListed() throws IOException {
         String stale = ", rate: 2000, keys: 1, bug: backup-reads";
         String strict = "fail_on: unlisted";

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.cli.swarm;
 
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.workloads.campaign.ShardFile;
+import dev.ordeal.workloads.campaign.ShardedCampaign;
 import dev.ordeal.workloads.cli.night.ComparedWork;
 import dev.ordeal.workloads.cli.run.MergedShards;
 import dev.ordeal.workloads.cli.run.Seeds;
@@ -186,7 +187,8 @@ public final class SimCommand extends OrdealCommand implements ComparedWork, Mer
     }
 
     @Override
-    public ExitCode merge(List<ShardFile> shards, Path records, PrintWriter out) {
+    public ExitCode merge(ShardedCampaign campaign, Path records, PrintWriter out) {
+        List<ShardFile> shards = campaign.shards();
         SeedRange all = shards.getFirst().work(SeedRange.class);
         SeedReport report = new SeedReport(all, records, out);
         for (ShardFile each : shards) {

@@ -163,7 +163,9 @@ final class ExploreIT {
         explore(0, "--tries 8 --shard 2/2");
         ordeal(0, "merge");
 
-        assertThat(out.toString()).endsWith("VALID: no violation in 16 tries\n");
+        assertThat(out.toString())
+                .containsOnlyOnce("Tries: ")
+                .contains("-merged/index.html", "VALID: no violation in 16 tries");
     }
 
     @Test

@@ -101,6 +101,18 @@ public record Discovery(
         }
     }
 
+    /// The same finding, whose record has moved.
+    Discovery recordedIn(Path directory) {
+        return new Discovery(
+                index,
+                cause,
+                sentence,
+                directory.toString(),
+                cpuSeconds,
+                hasPowerFailure,
+                signature);
+    }
+
     /// Its id and title.
     public String label() {
         return signature == null ? cause : signature.id() + " " + signature.title();

@@ -87,7 +87,7 @@ public final class Exploration {
         this.known = known;
         this.listener = listener;
         plans = new GuidedPlans(space);
-        page = new SearchPageWriter(journal.directory(), results);
+        page = SearchPageWriter.resuming(journal.directory(), results);
         if (Files.exists(journal.initialCorpus())) {
             listener.note(CorpusFile.load(journal.initialCorpus(), plans.planner.corpus, space));
         }
@@ -259,6 +259,10 @@ public final class Exploration {
                         .formatted(nextIndex, cpuSeconds, what));
         Triaged found = triage(time).run(plan, suspect).orElse(null);
         if (found == null) {
+            return Novelty.UNCONFIRMED;
+        }
+        if (found instanceof Triaged.Known similar && similar.doubt().isPresent()) {
+            listener.note(similar.doubt().get());
             return Novelty.UNCONFIRMED;
         }
         seenBugs.add(suspect, found.violation().bug(), found.signature());

@@ -13,6 +13,7 @@ import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.triage.Confirmed;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,6 +32,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Counts what the tries of a search have tested, and keeps its [SearchPage] up to date.
 final class SearchPageWriter {
@@ -41,17 +44,35 @@ final class SearchPageWriter {
     private final Path directory;
     private final Path results;
     private final Map<String, String> briefsById = new HashMap<>();
-    private SearchPage.Tested tested;
+    private SearchPage.Tested tested = SearchPage.Tested.NONE;
+    private @Nullable String doubt;
     private long writtenNanos = System.nanoTime() - INTERVAL_NANOS;
 
-    /// Goes on from the page that the directory has.
-    SearchPageWriter(Path directory, Path results) {
+    private SearchPageWriter(Path directory, Path results) {
         this.directory = directory;
         this.results = results;
-        Optional<SearchPage> earlier = SearchPage.read(directory);
-        tested = earlier.map(SearchPage::tested).orElse(SearchPage.Tested.NONE);
-        earlier.ifPresent(
-                page -> page.bugs().forEach(bug -> briefsById.put(bug.id(), bug.brief())));
+    }
+
+    static SearchPageWriter blank(Path directory, Path results) {
+        return new SearchPageWriter(directory, results);
+    }
+
+    /// Goes on from the page that the directory has.
+    static SearchPageWriter resuming(Path directory, Path results) {
+        SearchPageWriter writer = blank(directory, results);
+        SearchPage.read(directory).ifPresent(writer::include);
+        return writer;
+    }
+
+    /// Adds what an earlier page, or that of a shard, has counted and explained.
+    void include(SearchPage page) {
+        count(page.tested());
+        page.bugs().forEach(bug -> briefsById.putIfAbsent(bug.id(), bug.brief()));
+    }
+
+    /// Shows a valid search as undecided, for a reason that its summary does not have.
+    void doubt(String why) {
+        doubt = why;
     }
 
     /// What one try has tested.
@@ -166,6 +187,7 @@ final class SearchPageWriter {
     private SearchPage.Head head(SearchSummary summary, boolean hasEnded) {
         Map<String, Integer> tries = new LinkedHashMap<>();
         summary.results().forEach((result, count) -> tries.put(word(result), count));
+        String why = summary.exitCode() == ExitCode.VALID ? doubt : null;
         boolean hasVerdict = hasEnded || !summary.discoveries().isEmpty();
         return new SearchPage.Head(
                 directory.getFileName().toString(),
@@ -173,8 +195,12 @@ final class SearchPageWriter {
                         .truncatedTo(ChronoUnit.SECONDS)
                         .toString(),
                 hasEnded,
-                hasVerdict ? word(summary.exitCode()) : "unfinished",
-                hasVerdict ? summary.sentence() : "no new violation so far",
+                hasVerdict
+                        ? word(why == null ? summary.exitCode() : ExitCode.UNDECIDED)
+                        : "unfinished",
+                hasVerdict
+                        ? Objects.requireNonNullElse(why, summary.sentence())
+                        : "no new violation so far",
                 tries);
     }
 
@@ -191,7 +217,7 @@ final class SearchPageWriter {
                                 .find(id)
                                 .map(earlier -> earlier.smallest().report())
                                 .orElse("")
-                        : ResultsSite.reportOf(new RunDirectory(Path.of(found.run())));
+                        : linkTo(new RunDirectory(Path.of(found.run())));
         return new SearchPage.Bug(
                 id,
                 signature == null ? found.cause() : signature.title(),
@@ -200,6 +226,16 @@ final class SearchPageWriter {
                 isKnown,
                 report,
                 briefsById.getOrDefault(id, ""));
+    }
+
+    /// The record of a shard may lie outside the results directory.
+    private String linkTo(RunDirectory run) {
+        return Files.exists(run.report())
+                ? results.toAbsolutePath()
+                        .normalize()
+                        .relativize(run.report().toAbsolutePath().normalize())
+                        .toString()
+                : ResultsSite.reportOf(run);
     }
 
     /// The search of an application has a grid of its own. For a replicated system, it is nodes and kinds of faults.

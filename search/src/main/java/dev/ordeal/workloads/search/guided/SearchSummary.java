@@ -9,6 +9,7 @@ import dev.ordeal.workloads.search.Tally.Conclusion;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -58,6 +59,19 @@ public record SearchSummary(
 
     public int count(ExitCode result) {
         return results.getOrDefault(result, 0);
+    }
+
+    public Optional<String> syscallsInWords() {
+        return Optional.ofNullable(syscalls)
+                .filter(calls -> calls.total() > 0)
+                .map(calls ->
+                        String.format(
+                                Locale.ROOT,
+                                "System calls: %,d (%,d in starts, %,d under load and faults, %,d afterwards)",
+                                calls.total(),
+                                calls.inStart(),
+                                calls.inLoad(),
+                                calls.afterLoad()));
     }
 
     public ExitCode exitCode() {
