@@ -4,7 +4,7 @@ import static dev.ordeal.workloads.search.strategy.Window.SECOND;
 
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.search.application.Episodes;
+import dev.ordeal.workloads.search.application.BurstPlan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// the damage of any one may show only in the final reads.
 final class Excerpts {
     /// A strike without a trigger comes after the operations that prepare it.
-    private static final long LEAD_NANOS = Episodes.BEFORE_IDLE_STRIKE_NANOS + SECOND;
+    private static final long LEAD_NANOS = BurstPlan.BEFORE_IDLE_STRIKE_NANOS + SECOND;
 
     private static final int MAX_SUSPECTS = 2;
 
@@ -69,6 +69,6 @@ final class Excerpts {
                                         .filter(arrival -> arrival.atNanos() >= beginNanos)
                                         .toList())
                         .until(endNanos);
-        return Endings.from(Math.max(0, beginNanos - Episodes.WARM_UP_NANOS), part, kept);
+        return Endings.from(Math.max(0, beginNanos - BurstPlan.WARM_UP_NANOS), part, kept);
     }
 }

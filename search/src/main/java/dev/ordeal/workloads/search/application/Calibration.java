@@ -138,7 +138,7 @@ public record Calibration(
         return kinds.stream()
                 .map(kind ->
                         kind.stream()
-                                .limit(Episodes.SURVEYED_OF_KIND)
+                                .limit(BurstPlan.SURVEYED_OF_KIND)
                                 .map(measure)
                                 .sorted()
                                 .toList())

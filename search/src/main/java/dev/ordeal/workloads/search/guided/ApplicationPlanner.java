@@ -17,7 +17,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.application.Calibration;
 import dev.ordeal.workloads.search.application.Combination;
-import dev.ordeal.workloads.search.application.Episodes;
+import dev.ordeal.workloads.search.application.BurstPlan;
 import dev.ordeal.workloads.search.application.Grid;
 import dev.ordeal.workloads.search.application.GridFault;
 import dev.ordeal.workloads.search.application.Measurements;
@@ -176,7 +176,7 @@ final class ApplicationPlanner {
                 .orElse(List.of());
     }
 
-    private Optional<Episodes> episodes(int index, Rng rng) {
+    private Optional<BurstPlan> episodes(int index, Rng rng) {
         Assignment assignment = assignments.get(index);
         Kind kind = assignment.kind;
         if (kind == Kind.RANDOM || kind == Kind.RANDOM_WITHOUT_POWER) {
@@ -195,7 +195,7 @@ final class ApplicationPlanner {
                 kind == Kind.SURVEY || kind == Kind.FAILOVER
                         ? swarm.calmSupply()
                         : swarm.drawnSupply(calibration, rng);
-        Episodes episodes = new Episodes(supply, calibration, scale, fixed(), rng);
+        BurstPlan episodes = new BurstPlan(supply, calibration, scale, fixed(), rng);
         if (kind == Kind.SURVEY) {
             episodes.addSurvey();
         } else if (kind == Kind.FAILOVER) {
@@ -217,8 +217,8 @@ final class ApplicationPlanner {
         return space.base().workload().own().map(OwnLoad::pace);
     }
 
-    private Episodes.Fixed fixed() {
-        return new Episodes.Fixed(
+    private BurstPlan.Fixed fixed() {
+        return new BurstPlan.Fixed(
                 space.either(
                         Space.Part.RATE,
                         (long) (SECOND / space.base().rate()),

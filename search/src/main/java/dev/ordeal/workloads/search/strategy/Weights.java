@@ -142,7 +142,7 @@ public final class Weights {
     public static final int LONGEST_DURATION_PERCENT = 50;
     public static final int AROUND_TIMER_PERCENT = 70;
 
-    // Episodes
+    // BurstPlan and EpisodeDesigns
     public static final int QUIET_TIME_PERCENT = 15;
 
     /// After one call is before the next, so an even draw would miss a quarter of the gaps between calls.

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /// ```
 ///
 /// The first burst leads to the event. The second one acts when leases have expired, and the third meets what was held back.
-public final class Episodes {
+public final class BurstPlan {
     static final int SURVEYED_OF_KIND = 3;
 
     private static final int FIRST_BURST = 10;
@@ -75,7 +75,7 @@ public final class Episodes {
     private int episodes;
 
     /// @param supply a plan without strikes, with many more operations than are needed
-    public Episodes(
+    public BurstPlan(
             Scenario supply, Calibration calibration, TimeScale scale, Fixed fixed, Rng rng) {
         this.supply = supply;
         this.calibration = calibration;
