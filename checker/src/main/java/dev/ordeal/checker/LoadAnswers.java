@@ -48,6 +48,10 @@ public final class LoadAnswers {
 
     private final History history;
     private final List<Outage> outages;
+
+    /// Whether only the part of the load before a long outage is counted.
+    private final boolean endsAtOutage;
+
     private final Counts all = new Counts();
     private final Map<String, Counts> byKind = new TreeMap<>();
 
@@ -58,6 +62,7 @@ public final class LoadAnswers {
         long began = history.enteredNanos(RunPhase.LOAD);
         long ended = history.enteredNanos(RunPhase.HEAL);
         long countedUntil = onlyProgress ? startOfLongOutage(began, ended).orElse(ended) : ended;
+        endsAtOutage = countedUntil < ended;
         for (Operation operation : history.operations()) {
             if (operation.invokedNanos() >= began && operation.invokedNanos() < countedUntil) {
                 count(operation, all);
@@ -163,6 +168,9 @@ public final class LoadAnswers {
 
     /// A system that hangs fails few operations, but keeps the clients busy. So the skipped operations are shared out by the clients' time.
     private boolean hardlyAnswered(int skipped) {
+        if (endsAtOutage && all.tried < SAMPLE) {
+            return false;
+        }
         double unexplained =
                 all.unexplained
                         + (double) skipped * all.unexplainedNanos / Math.max(1, all.busyNanos);

@@ -270,6 +270,7 @@ final class ApplicationChecksTest {
         for (int i = 0; i < answered; i++) {
             ok("work", "k1");
         }
+        fails("work", "HTTP 503", 10);
         log.nemesis(
                 new NemesisEvent.FaultInjected(++now, kill, List.of("api"), List.of(), List.of()));
         log.nemesis(new NemesisEvent.FaultLifted(++now, kill, List.of("api")));
