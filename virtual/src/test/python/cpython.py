@@ -1,6 +1,7 @@
 """cpython.py MODULE: runs a module of CPython's own test suite, and writes a line to results.txt when a test begins or ends."""
 
 import os
+import re
 import sys
 import unittest
 from collections.abc import Iterator
@@ -8,6 +9,10 @@ from collections.abc import Iterator
 import test.support
 
 RESULTS = os.path.abspath("results.txt")
+
+# The first opens 65,000 sockets, which the hard limits of many hosts do not allow. The others use socket families that only some hosts
+# have, and that a network namespace may not confine. On a virtual machine, one test of VSOCK waits forever.
+LEFT_OUT = re.compile(r"test_above_fd_setsize|VSOCK|CAN|ISOTP|J1939|RDS|TIPC|QIPCRTR|Bluetooth|KernelCryptoAPI")
 
 
 class Lines(unittest.TestResult):
@@ -42,5 +47,4 @@ def tests_of(suite: unittest.TestSuite) -> Iterator[unittest.TestCase]:
 
 test.support.use_resources = []  # No network, and no huge files.
 module = unittest.defaultTestLoader.loadTestsFromName("test." + sys.argv[1])
-# This one opens 65,000 sockets, which the hard limits of many hosts do not allow.
-unittest.TestSuite(case for case in tests_of(module) if not case.id().endswith(".test_above_fd_setsize")).run(Lines())
+unittest.TestSuite(case for case in tests_of(module) if not LEFT_OUT.search(case.id())).run(Lines())
