@@ -35,13 +35,20 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     public void tried(Exploration.Progress progress) {
         if (line.isDue()) {
             line.print(
-                    "%s %s, %s, %s behaviours, the last new one %s s ago"
-                            .formatted(
-                                    progress.tries(),
-                                    progress.tries() == 1 ? "try" : "tries",
-                                    SearchText.hours(progress.virtualTime().toNanos()),
-                                    progress.behaviours(),
-                                    progress.sinceNew().toSeconds()));
+                    !progress.firstPass().isEmpty()
+                            ? "%s, first pass: %s"
+                                    .formatted(
+                                            progress.tries() == 1
+                                                    ? "1 try"
+                                                    : progress.tries() + " tries",
+                                            progress.firstPass())
+                            : "%s %s, %s, %s behaviours, the last new one %s s ago"
+                                    .formatted(
+                                            progress.tries(),
+                                            progress.tries() == 1 ? "try" : "tries",
+                                            SearchText.hours(progress.virtualTime().toNanos()),
+                                            progress.behaviours(),
+                                            progress.sinceNew().toSeconds()));
         }
     }
 

@@ -21,7 +21,7 @@ final class SiteTest {
     }
 
     private static List<String> sites(Event... events) {
-        return Site.allOf(List.of(events), SERVICES, 0, 2).keySet().stream()
+        return Site.allOf(List.of(events), SERVICES, nanos -> nanos < 2).keySet().stream()
                 .map(Site::event)
                 .toList();
     }

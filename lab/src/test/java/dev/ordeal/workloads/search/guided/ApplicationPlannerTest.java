@@ -15,6 +15,7 @@ import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.application.Calibration;
+import dev.ordeal.workloads.search.application.EpisodeResults;
 import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.application.Site;
 import dev.ordeal.workloads.session.ExitCode;
@@ -34,7 +35,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// The tries of a search without episodes.
 final class ApplicationPlannerTest {
+    private static final Set<Space.Part> CROWDS = Set.of(Space.Part.CLIENTS);
     private static final List<Site> SITES =
             List.of(new Site("api", "send UPDATE *"), new Site("db", "fsync wal"));
 
@@ -110,7 +113,9 @@ final class ApplicationPlannerTest {
                                 plan.plan().strikes().stream().map(Strike::id).toList(),
                                 SITES,
                                 calibration,
-                                null);
+                                null,
+                                null,
+                                EpisodeResults.NONE);
                 search.learn(
                         search.delta(new Observation(result, "", "", 1, 0, Map.of(), measured)));
             }
@@ -131,7 +136,7 @@ final class ApplicationPlannerTest {
 
     @Test
     void allCombinationsAreTriedMildOnesFirst() throws IOException {
-        Space space = space(Set.of());
+        Space space = space(CROWDS);
         GuidedPlans search = new GuidedPlans(space);
         List<Scenario> plans = tries(search, 25, ExitCode.VALID);
 
@@ -167,7 +172,7 @@ final class ApplicationPlannerTest {
     @Test
     void noRestartCuresWhatAnEarlierFaultOfTheTryHasBroken() throws IOException {
         tolerates = "{}";
-        List<Scenario> plans = tries(new GuidedPlans(space(Set.of())), 9, ExitCode.VALID);
+        List<Scenario> plans = tries(new GuidedPlans(space(CROWDS)), 9, ExitCode.VALID);
 
         assertThat(faultsOf(plans.get(3)))
                 .contains("tcp break")
@@ -181,7 +186,7 @@ final class ApplicationPlannerTest {
     @Test
     void everyTenthTryHasOnlyLongFaultsAndRepeatsNone() throws IOException {
         tolerates = "{}";
-        List<Scenario> plans = tries(new GuidedPlans(space(Set.of())), 21, ExitCode.VALID);
+        List<Scenario> plans = tries(new GuidedPlans(space(CROWDS)), 21, ExitCode.VALID);
 
         assertThat(strikes(List.of(plans.get(10), plans.get(20))))
                 .hasSize(6)
@@ -193,7 +198,7 @@ final class ApplicationPlannerTest {
     @Test
     void aCallerRestartsWhileItsDatabaseIsDown() throws IOException {
         tolerates = "{}";
-        List<Scenario> plans = tries(new GuidedPlans(space(Set.of())), 9, ExitCode.VALID);
+        List<Scenario> plans = tries(new GuidedPlans(space(CROWDS)), 9, ExitCode.VALID);
 
         assertThat(plans)
                 .anyMatch(plan ->
@@ -209,7 +214,7 @@ final class ApplicationPlannerTest {
     @Test
     void theServiceWithADiskLosesPowerFirst() throws IOException {
         tolerates = "{}";
-        List<Scenario> plans = tries(new GuidedPlans(space(Set.of())), 25, ExitCode.VALID);
+        List<Scenario> plans = tries(new GuidedPlans(space(CROWDS)), 25, ExitCode.VALID);
 
         assertThat(
                         plans.stream()
@@ -233,7 +238,7 @@ final class ApplicationPlannerTest {
 
     @Test
     void aTryWithoutAVerdictExtendsNoBound() throws IOException {
-        Space space = space(Set.of());
+        Space space = space(CROWDS);
         GuidedPlans search = new GuidedPlans(space);
         tries(search, 9, ExitCode.UNDECIDED);
         assertThat(search.bounds(space).grid()).isNotEmpty().allMatch(cell -> cell.tries() == 0);
@@ -243,7 +248,7 @@ final class ApplicationPlannerTest {
     @Test
     void quorumsStayInTheServiceThatReplicates() throws IOException {
         replicated = List.of("db");
-        assertThat(relays(tries(new GuidedPlans(space(Set.of())), 25, ExitCode.VALID)))
+        assertThat(relays(tries(new GuidedPlans(space(CROWDS)), 25, ExitCode.VALID)))
                 .isNotEmpty()
                 .allMatch(trigger -> new NodeId("db").equals(trigger.node()));
     }

@@ -52,17 +52,23 @@ final class BurstLoad {
             // Each client may be a process, so further ones start only when the first are busy.
             placed.add(
                     workload.own().isPresent()
-                            ? arrival.by(placed.size() % (2 * clientNodes))
+                            ? arrival.by(writer(placed.size() % (2 * clientNodes)))
                             : arrival);
         }
     }
 
-    /// Reads every key, and returns the time after that. Of a description's final operations it takes only those that the load has too:
-    /// the others may change something, and checks take their results as final.
+    /// Skips the clients that [only read][RunSpec#onlyReads], because no other stands in for them while they are busy.
+    private int writer(int number) {
+        return spec.onlyReads(0, clientNodes)
+                ? clientNodes + number % (spec.clients() - clientNodes)
+                : number;
+    }
+
+    /// Reads every key, and returns the time after that.
     long readAll(long fromNanos, long gapNanos) {
         long at = fromNanos;
         for (int number = 1; number <= Math.min(spec.keys(), 16); number++) {
-            for (Operation read : reads(workload.key(number))) {
+            for (Operation read : repeatableReads(workload, workload.key(number))) {
                 placed.add(new Arrival(at, placed.size() % clientNodes, read));
                 at += gapNanos;
             }
@@ -70,7 +76,9 @@ final class BurstLoad {
         return at;
     }
 
-    private List<Operation> reads(String key) {
+    /// Of a description's final operations, only those that the load has too. The others may change something, and checks take their results
+    /// as final.
+    static List<Operation> repeatableReads(Workload workload, String key) {
         return workload.own()
                 .map(own ->
                         workload.finalReads(key).stream()

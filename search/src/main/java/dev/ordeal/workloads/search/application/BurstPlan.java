@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Builds the load and the strikes of one try, episode by episode.
+/// Builds a try with crowds of requests and timed faults, one fault after the other.
 ///
 /// ```
 /// quiet    burst          burst   burst    recovery    reads
@@ -42,7 +42,7 @@ public final class BurstPlan {
     private static final long RECONNECT_NANOS = 500 * MILLI;
     private static final long SURVEY_IDLE_NANOS = 10 * SECOND;
 
-    /// Workers have no port that tells when they are ready, and would still be starting during the first episode.
+    /// Workers have no port that tells when they are ready, and would still be starting during the first burst.
     public static final long WARM_UP_NANOS = 5 * SECOND;
 
     /// Between a burst and a fault that strikes an idle service.
@@ -72,7 +72,7 @@ public final class BurstPlan {
     private final List<Strike> strikes = new ArrayList<>();
     private final Map<Integer, Combination> combinations = new HashMap<>();
     private long nowNanos;
-    private int episodes;
+    private int keys;
 
     /// @param supply a plan without strikes, with many more operations than are needed
     public BurstPlan(
@@ -120,9 +120,9 @@ public final class BurstPlan {
         nowNanos += scale.draw(rng);
     }
 
-    /// Adds an episode with one fault, or with several that overlap. Its operations share a key, so that they conflict.
+    /// Adds one fault, or several that overlap, with their bursts. The operations share a key, so that they conflict.
     public void add(List<Combination> cells) {
-        Predicate<Operation> onKey = load.onKey(episodes++);
+        Predicate<Operation> onKey = load.onKey(keys++);
         if (cells.getFirst().column() == GridFault.OVERLAP) {
             addOverlap(cells.getFirst(), onKey);
             return;

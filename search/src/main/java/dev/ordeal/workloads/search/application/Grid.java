@@ -20,11 +20,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// All combinations of service, kind of event and fault that are known, and whose turn it is.
+/// The combinations of service, kind of event and fault for tries with bursts, and whose turn it is.
 public final class Grid {
     /// Of each kind, for each service. More are mostly messages or files with random names.
     private static final int MAX_SITES = 40;
 
+    /// So many of the others are counted.
+    private static final int MAX_LEFT_OUT = 1_000;
+
+    private static final int OVERLAPS_WITH_CONNECTION_FAULTS = 3;
     private static final int MILD_PER_TRY = 16;
     private static final int FAULTS_PER_TRY = 12;
     private static final int POWER_FAILURES_PER_TRY = 8;
@@ -38,6 +42,7 @@ public final class Grid {
     private final List<Fault> allowed;
     private final Services services;
     private final Set<Site> sites = new HashSet<>();
+    private final Set<Site> leftOut = new HashSet<>();
 
     /// The sites that showed only under faults. Their events seldom come, so they get fewer turns.
     private final Set<Site> rare = new HashSet<>();
@@ -68,16 +73,34 @@ public final class Grid {
     /// Whether [#add] would change anything.
     public boolean lacks(Site site) {
         return !sites.contains(site)
-                && sites.stream()
-                                .filter(other ->
-                                        other.service().equals(site.service())
-                                                && other.kind() == site.kind())
-                                .count()
-                        < MAX_SITES;
+                && !leftOut.contains(site)
+                && (hasRoomFor(site) || leftOut.size() < MAX_LEFT_OUT);
+    }
+
+    public boolean has(Site site) {
+        return sites.contains(site);
+    }
+
+    /// The sites that it had no room for.
+    public Set<Site> leftOut() {
+        return Collections.unmodifiableSet(leftOut);
+    }
+
+    private boolean hasRoomFor(Site site) {
+        return sites.stream()
+                        .filter(other ->
+                                other.service().equals(site.service())
+                                        && other.kind() == site.kind())
+                        .count()
+                < MAX_SITES;
     }
 
     public void add(Site site, boolean isRare) {
         if (!lacks(site)) {
+            return;
+        }
+        if (!hasRoomFor(site)) {
+            leftOut.add(site);
             return;
         }
         sites.add(site);
@@ -108,7 +131,7 @@ public final class Grid {
                 && of(Stage.POWER).stream().allMatch(cell -> planned(cell) == 0);
     }
 
-    /// The episodes of the next try, each with one combination or a pair; empty if the stage whose turn it is has none.
+    /// The faults of the next try, each one combination or a pair; empty if the stage whose turn it is has none.
     public List<List<Combination>> takeTurn(Rng rng) {
         int turn = turns++;
         if (turn >= LATEST_TURN_OF_POWER && turn % 4 == 0 && isOpen(Stage.POWER)) {
@@ -135,7 +158,18 @@ public final class Grid {
         };
     }
 
-    /// The episodes of a try with very long faults. A search can afford only a few, so it goes through the promising combinations first.
+    /// What only a crowd can show: connections that split, stall or break at any byte, and races of many requests.
+    public List<List<Combination>> takeConnectionFaults(Rng rng) {
+        Stream<Combination> overlaps =
+                queue(Stage.MILD, rng).stream()
+                        .filter(cell -> cell.column() == GridFault.OVERLAP)
+                        .limit(OVERLAPS_WITH_CONNECTION_FAULTS);
+        Stream<Combination> everywhere =
+                combinations().stream().filter(cell -> cell.site().equals(Site.EVERYWHERE));
+        return take(Stream.concat(overlaps, everywhere).toList(), Integer.MAX_VALUE);
+    }
+
+    /// The faults of a try with very long ones. A search can afford only a few, so it goes through the promising combinations first.
     public List<List<Combination>> takeLongFaults(Rng rng) {
         List<Combination> taken =
                 shuffledSingleFaults(rng).stream()
@@ -159,7 +193,7 @@ public final class Grid {
 
     /// A restart cures a service that an earlier fault has left stuck, and a kill cuts a slow shutdown short. So the faults of one try all
     /// end processes in the same way, and these ways take turns.
-    private List<List<Combination>> singleFaults(Rng rng) {
+    public List<List<Combination>> singleFaults(Rng rng) {
         List<Combination> queue = queue(Stage.SINGLE, rng);
         if (queue.isEmpty()) {
             return List.of();
@@ -182,7 +216,7 @@ public final class Grid {
         return take(queue, FAULTS_PER_TRY);
     }
 
-    private List<List<Combination>> pairs(Rng rng) {
+    public List<List<Combination>> pairs(Rng rng) {
         pairTries++;
         return Stream.generate(() -> pair(rng))
                 .limit(PAIRS_PER_TRY)

@@ -32,6 +32,8 @@ public enum GridFault {
     OUTSIDE_503(Stage.SINGLE, List.of("outside 503"), EVERYWHERE),
     LATE_MESSAGE(Stage.SINGLE, List.of("hold message"), CALL, REPLY),
     PARTITION(Stage.SINGLE, List.of("partition one"), CALL, REPLY, IDLE),
+    /// A node keeps its callers, but loses its other peers for longer than a failover. Only episodes have it.
+    CUT_FROM_PEERS(Stage.SINGLE, List.of()),
     FORGOTTEN_CONNECTIONS(Stage.SINGLE, List.of("tcp forget"), IDLE),
     PAUSE(Stage.SINGLE, List.of("pause one"), CALL, IDLE),
     BROKEN_CONNECTIONS(Stage.SINGLE, List.of("tcp break"), EVERYWHERE),

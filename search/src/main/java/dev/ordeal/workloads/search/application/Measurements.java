@@ -2,18 +2,21 @@ package dev.ordeal.workloads.search.application;
 
 import static dev.ordeal.workloads.search.strategy.Window.SECOND;
 
+import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.virtual.world.ProgramTimers;
 import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.coverage.Features;
 import java.io.Serializable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -26,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// @param struck the ids of the strikes that took effect. Like the next two, it is measured only of applications
 /// @param calibration null unless the try had no strikes
 /// @param startCost null for applications, and if the nodes start cheaply
+/// @param profile null unless the try was a [Survey]
+/// @param episodes null in the journals of earlier releases
 public record Measurements(
         long activeNanos,
         long longestFaultNanos,
@@ -34,7 +39,9 @@ public record Measurements(
         List<Integer> struck,
         List<Site> sites,
         @Nullable Calibration calibration,
-        @Nullable StartCost startCost)
+        @Nullable StartCost startCost,
+        @Nullable Profile profile,
+        @Nullable EpisodeResults episodes)
         implements Serializable {
     private static final List<String> RESTARTS = List.of("kill", "power", "stop");
 
@@ -47,11 +54,7 @@ public record Measurements(
         boolean isApplication = plan.isApplicationTry() && outcome.cut() == null;
         Map<Site, Long> sites =
                 isApplication
-                        ? Site.allOf(
-                                outcome.trace().events(),
-                                services,
-                                firstOperationNanos(plan, history),
-                                Features.phaseNanos(history, RunPhase.HEAL))
+                        ? Site.allOf(outcome.trace().events(), services, underLoad(plan, history))
                         : Map.of();
         return new Measurements(
                 active(history),
@@ -68,20 +71,34 @@ public record Measurements(
                                 .distinct()
                                 .toList()
                         : List.of(),
-                List.copyOf(sites.keySet()),
-                isApplication && plan.plan().strikes().isEmpty()
+                LastingFiles.of(sites.keySet()).temporaryLast(sites.keySet()),
+                isApplication && plan.strikes().isEmpty()
                         ? Calibration.of(outcome, services, sites)
                         : null,
-                isApplication ? null : StartCost.of(plan, outcome).orElse(null));
+                isApplication ? null : StartCost.of(plan, outcome).orElse(null),
+                Profile.of(plan, outcome).orElse(null),
+                EpisodeResults.of(history));
     }
 
-    /// Earlier events belong to the start of a service, and no burst provokes them.
-    private static long firstOperationNanos(Scenario plan, History history) {
-        return Features.phaseNanos(history, RunPhase.LOAD)
-                + plan.plan().arrivals().stream()
-                        .mapToLong(arrival -> arrival.atNanos())
-                        .min()
-                        .orElse(0);
+    /// Earlier events belong to the start of a service, and no request of the load provokes those that open the key of an episode.
+    private static LongPredicate underLoad(Scenario plan, History history) {
+        List<EpisodeRecord> episodes = EpisodeRecord.allIn(history);
+        long fromNanos =
+                episodes.isEmpty()
+                        ? Features.phaseNanos(history, RunPhase.LOAD)
+                                + plan.plan().arrivals().stream()
+                                        .mapToLong(Arrival::atNanos)
+                                        .min()
+                                        .orElse(0)
+                        : episodes.getFirst().beginNanos();
+        long toNanos = Features.phaseNanos(history, RunPhase.HEAL);
+        return nanos ->
+                nanos >= fromNanos
+                        && nanos < toNanos
+                        && episodes.stream()
+                                .noneMatch(episode ->
+                                        nanos >= episode.beginNanos()
+                                                && nanos < episode.requestsNanos());
     }
 
     /// Without what a search knows already.
@@ -94,7 +111,9 @@ public record Measurements(
                 struck,
                 sites.stream().filter(isNewSite).toList(),
                 calibration,
-                startCost);
+                startCost,
+                profile,
+                episodes);
     }
 
     private static long active(History history) {

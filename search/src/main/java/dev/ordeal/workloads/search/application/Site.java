@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Where a fault can fall: at a kind of event of one service.
 ///
@@ -36,32 +36,12 @@ public record Site(String service, String event) implements Serializable {
         EVERYWHERE
     }
 
-    /// The sites of the events in a span of time, each with the time of its first event.
-    static Map<Site, Long> allOf(
-            List<Event> events, Services services, long fromNanos, long toNanos) {
-        Map<String, String> serviceOf = servicesByNode(services);
-        Set<List<String>> decodedLinks =
-                events.stream()
-                        .filter(event -> Event.isMessage(event.decoded()))
-                        .flatMap(event ->
-                                Stream.of(
-                                        List.of(event.machine(), event.peer()),
-                                        List.of(event.peer(), event.machine())))
-                        .collect(Collectors.toSet());
+    /// The sites of the events whose times count, each with the time of its first event.
+    static Map<Site, Long> allOf(List<Event> events, Services services, LongPredicate counts) {
         Map<Site, Long> sites = new LinkedHashMap<>();
-        for (Event event : events) {
-            String service = serviceOf.get(event.machine());
-            // What has no name in a decoded protocol is a handshake, a poll, a delivery or a part
-            // of a message.
-            boolean isNoise =
-                    event.decoded().isEmpty()
-                            && decodedLinks.contains(List.of(event.machine(), event.peer()));
-            if (service != null
-                    && !isNoise
-                    && event.nanos() >= fromNanos
-                    && event.nanos() < toNanos
-                    && !event.kind().startsWith(Event.LOG + " ")) {
-                sites.putIfAbsent(new Site(service, name(event)), event.nanos());
+        for (SiteEvent event : SiteEvent.allOf(events, services)) {
+            if (counts.test(event.nanos())) {
+                sites.putIfAbsent(event.site(), event.nanos());
             }
         }
         return sites;
@@ -70,24 +50,6 @@ public record Site(String service, String event) implements Serializable {
     static Map<String, String> servicesByNode(Services services) {
         return services.nodes().stream()
                 .collect(Collectors.toMap(NodeId::name, node -> services.of(node).name()));
-    }
-
-    /// All answers to clients are one site, and so are texts that differ only in size.
-    private static String name(Event event) {
-        String kind = event.kind();
-        if (kind.startsWith(Event.ANSWER + " ") && !event.decoded().startsWith(Event.CALL)) {
-            return Event.ANSWER + " *";
-        }
-        if (!event.decoded().isEmpty()) {
-            return event.decoded();
-        }
-        if (!event.group().isEmpty()) {
-            return event.group();
-        }
-        int size = kind.lastIndexOf(" <");
-        return Event.isMessage(kind) && size > Event.SEND.length()
-                ? kind.substring(0, size) + " *"
-                : kind;
     }
 
     Kind kind() {

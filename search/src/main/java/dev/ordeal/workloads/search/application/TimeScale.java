@@ -52,10 +52,14 @@ public record TimeScale(List<Long> timers, long minNanos, long maxNanos) {
         return minNanos <= BRIEF_NANOS;
     }
 
+    long drawLong(Rng rng) {
+        return rng.between(maxNanos / 2, maxNanos);
+    }
+
     /// Often near the maximum: that outlasts every shorter lease, even one that is only a number in a database.
     long draw(Rng rng) {
         if (rng.percent(Weights.LONGEST_DURATION_PERCENT)) {
-            return rng.between(maxNanos / 2, maxNanos);
+            return drawLong(rng);
         }
         List<Long> near =
                 timers.stream()

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.search.guided;
 import static dev.ordeal.workloads.search.strategy.Window.SECOND;
 
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Chore;
@@ -15,29 +16,40 @@ import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.application.BurstPlan;
 import dev.ordeal.workloads.search.application.Calibration;
 import dev.ordeal.workloads.search.application.Combination;
-import dev.ordeal.workloads.search.application.BurstPlan;
+import dev.ordeal.workloads.search.application.EpisodeDesigns;
+import dev.ordeal.workloads.search.application.EpisodeResults;
 import dev.ordeal.workloads.search.application.Grid;
 import dev.ordeal.workloads.search.application.GridFault;
 import dev.ordeal.workloads.search.application.Measurements;
+import dev.ordeal.workloads.search.application.Passes;
+import dev.ordeal.workloads.search.application.Profile;
+import dev.ordeal.workloads.search.application.Site;
+import dev.ordeal.workloads.search.application.Survey;
 import dev.ordeal.workloads.search.application.TimeScale;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
+import dev.ordeal.workloads.session.ExitCode;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Draws the tries of an application. Most go through the [Grid]; some have a few very long faults; and the rest are left to the
-/// [strategies][FaultStrategy], which reach the faults and moments that the grid lacks.
+/// Draws the tries of an application. Most are episodes, which go through the [Passes]. The others have crowds of requests: bursts at the
+/// combinations of the [Grid], a few very long faults, or the [strategies][FaultStrategy], which reach the faults and moments that both
+/// lack. A load that has no episodes, such as test commands, gets only crowds.
 final class ApplicationPlanner {
     private static final int TRIES_PER_RANDOM = 5;
     private static final int TRIES_PER_LONG = 10;
@@ -49,8 +61,14 @@ final class ApplicationPlanner {
     /// A shorter outage was no failover.
     private static final long MIN_FAILOVER_NANOS = SECOND / 2;
 
+    private static final int TRIES_PER_CROWD_IN_FIRST_PASS = 4;
+
+    /// A generation may end early, so that the episodes which did not count are planned again soon. It has work for this many cores.
+    private static final int MIN_GENERATION = 2;
+
     private enum Kind {
         SURVEY,
+        EPISODES,
         FAILOVER,
         GRID,
         LONG,
@@ -58,9 +76,14 @@ final class ApplicationPlanner {
         RANDOM_WITHOUT_POWER
     }
 
-    private record Assignment(Kind kind, List<List<Combination>> episodes) {
+    private record Assignment(
+            Kind kind, List<List<Combination>> bursts, Passes.@Nullable Turn turn) {
         Assignment(Kind kind) {
             this(kind, List.of());
+        }
+
+        Assignment(Kind kind, List<List<Combination>> bursts) {
+            this(kind, bursts, null);
         }
     }
 
@@ -75,6 +98,13 @@ final class ApplicationPlanner {
             new ArrayList<>(List.of(new Assignment(Kind.SURVEY)));
     private Calibration calibration = Calibration.ASSUMED;
     private long failoverNanos;
+
+    /// Both are null until a survey has reached its end, and stay so unless the load has episodes.
+    private @Nullable Profile profile;
+
+    private @Nullable Passes passes;
+    private int turns;
+    private int crowds;
 
     ApplicationPlanner(Space space, Swarm swarm) {
         this.space = space;
@@ -93,6 +123,60 @@ final class ApplicationPlanner {
         return calibration;
     }
 
+    Optional<Passes> passes() {
+        return Optional.ofNullable(passes);
+    }
+
+    /// The options that shape a crowd also ask for one.
+    private boolean hasEpisodes() {
+        return space.base().workload().name().equals(OwnLoad.OPERATIONS)
+                && Collections.disjoint(
+                        space.fixed(),
+                        Set.of(Space.Part.TIME, Space.Part.RATE, Space.Part.CLIENTS));
+    }
+
+    /// Takes a try at once. That changes no plan, because turns are given out only between generations.
+    ///
+    /// @return the combinations of the grid that it has struck
+    List<Combination> count(int index, Observation seen) {
+        Measurements measured = seen.measurements();
+        Assignment assignment = assignments.get(index);
+        if (passes != null && assignment.turn != null) {
+            passes.learn(
+                    assignment.turn,
+                    Optional.ofNullable(measured)
+                            .map(Measurements::episodes)
+                            .orElse(EpisodeResults.NONE),
+                    seen.result() == ExitCode.VALID || seen.result() == ExitCode.VIOLATED,
+                    seen.result() == ExitCode.VIOLATED);
+        }
+        if (measured == null) {
+            return List.of();
+        }
+        for (Site site : measured.sites()) {
+            grid.add(site, /* isRare= */ index > 1 && assignment.kind != Kind.SURVEY);
+            if (passes != null && grid.has(site)) {
+                passes.add(site);
+            }
+        }
+        // An earlier release gave this try another plan.
+        boolean isUnknown = hasEpisodes() && measured.episodes() == null;
+        return isUnknown || passes != null
+                ? List.of()
+                : bursts(index, Rng.of(space.base().seed(), index))
+                        .map(plan -> plan.combinationsOf(measured.struck()))
+                        .orElse(List.of());
+    }
+
+    /// The number of sites at which no try can strike.
+    int leftOutSites() {
+        Set<Site> leftOut = new HashSet<>(grid.leftOut());
+        if (profile != null) {
+            profile.points().forEach(point -> leftOut.remove(point.site()));
+        }
+        return leftOut.size();
+    }
+
     /// Takes a try of the generation that is over.
     void learn(int index, Observation seen) {
         Measurements measured = seen.measurements();
@@ -100,9 +184,13 @@ final class ApplicationPlanner {
             return;
         }
         measured.timers().forEach(timer -> timers.add(timer.nanos()));
-        if (index == 0 && measured.calibration() != null) {
+        if (assignments.get(index).kind == Kind.SURVEY && measured.calibration() != null) {
             calibration = measured.calibration();
             grid.calibrate(calibration);
+        }
+        if (measured.profile() != null) {
+            profile = measured.profile();
+            passes = new Passes(profile, calibration, space.base(), faults, space.share());
         }
         if (assignments.get(index).kind == Kind.FAILOVER
                 && seen.outageNanos() > MIN_FAILOVER_NANOS + 4 * calibration.operationNanos()) {
@@ -111,15 +199,59 @@ final class ApplicationPlanner {
         }
     }
 
-    /// Decides what the tries before this one do.
-    void assignUpTo(int end) {
-        while (assignments.size() < end) {
-            int index = assignments.size();
-            assignments.add(assign(index, Rng.of(space.base().seed(), -index)));
+    /// Decides what the tries of the next generation do, and returns the index after them, which is at most `end`.
+    int assignUpTo(int end) {
+        int first = assignments.size();
+        for (int index = first; index < end; index++) {
+            Rng rng = Rng.of(space.base().seed(), -index);
+            if (passes == null) {
+                assignments.add(
+                        index == first && hasEpisodes()
+                                ? new Assignment(Kind.SURVEY)
+                                : assignCrowd(index, rng));
+            } else if (index - first < MIN_GENERATION || !passes.awaitsResultsOfFirstPass()) {
+                assignments.add(assign(passes, rng));
+            } else {
+                break;
+            }
         }
+        return assignments.size();
     }
 
-    private Assignment assign(int index, Rng rng) {
+    private Assignment assign(Passes open, Rng rng) {
+        int turn = turns++;
+        boolean replicates = !calibration.replicated().isEmpty();
+        if (replicates && turn == 1 && !failovers().isEmpty()) {
+            return new Assignment(Kind.FAILOVER);
+        }
+        boolean isCrowd =
+                (open.hasUnplannedFirstPass() && !replicates)
+                        ? turn % TRIES_PER_CROWD_IN_FIRST_PASS == 2
+                        : turn % 2 == 1;
+        Optional<Passes.Turn> episodes = isCrowd ? Optional.empty() : open.takeTurn(rng);
+        return episodes.map(taken -> new Assignment(Kind.EPISODES, List.of(), taken))
+                .orElseGet(() -> crowdBesideEpisodes(replicates, rng));
+    }
+
+    /// Takes the kinds of crowd in turn. Only the strategies know quorums, so they get most turns if a service replicates.
+    private Assignment crowdBesideEpisodes(boolean replicates, Rng rng) {
+        int turn = crowds++;
+        Assignment random = new Assignment(Kind.RANDOM);
+        if (replicates && turn % 3 != 2) {
+            return random;
+        }
+        Assignment ofGrid =
+                switch ((replicates ? turn / 3 : turn) % 6) {
+                    case 0 -> new Assignment(Kind.GRID, grid.takeConnectionFaults(rng));
+                    case 1 -> new Assignment(Kind.GRID, grid.pairs(rng));
+                    case 3 -> new Assignment(Kind.GRID, grid.singleFaults(rng));
+                    case 4 -> new Assignment(Kind.LONG, grid.takeLongFaults(rng));
+                    default -> random;
+                };
+        return ofGrid.bursts.isEmpty() ? random : ofGrid;
+    }
+
+    private Assignment assignCrowd(int index, Rng rng) {
         if (index == FAILOVER_TRY && !failovers().isEmpty()) {
             return new Assignment(Kind.FAILOVER);
         }
@@ -133,7 +265,7 @@ final class ApplicationPlanner {
                 index % TRIES_PER_LONG == 0
                         ? new Assignment(Kind.LONG, grid.takeLongFaults(rng))
                         : new Assignment(Kind.GRID, grid.takeTurn(rng));
-        return ofGrid.episodes.isEmpty() ? random : ofGrid;
+        return ofGrid.bursts.isEmpty() ? random : ofGrid;
     }
 
     /// The nodes that others of their service could stand in for, each with the fault that pauses it.
@@ -153,9 +285,17 @@ final class ApplicationPlanner {
     /// Empty if the try is left to the strategies.
     Optional<Candidate> draw(int index) {
         Rng rng = Rng.of(space.base().seed(), index);
-        return episodes(index, rng)
-                .map(episodes -> {
-                    Scenario plan = episodes.scenario();
+        Assignment assignment = assignments.get(index);
+        if (assignment.kind == Kind.SURVEY && hasEpisodes()) {
+            return Optional.of(
+                    whole(Survey.of(swarm.calmSupply(), !space.fixed().contains(Space.Part.KEYS))));
+        }
+        if (assignment.turn != null) {
+            return Optional.of(whole(episodes(assignment.turn, rng)));
+        }
+        return bursts(index, rng)
+                .map(bursts -> {
+                    Scenario plan = bursts.scenario();
                     long length =
                             space.either(Space.Part.TIME, space.base().time(), plan.spec().time())
                                     .toNanos();
@@ -169,23 +309,41 @@ final class ApplicationPlanner {
                 });
     }
 
-    /// The combinations of a try whose strikes with these ids took effect.
-    List<Combination> struck(int index, List<Integer> ids) {
-        return episodes(index, Rng.of(space.base().seed(), index))
-                .map(episodes -> episodes.combinationsOf(ids))
-                .orElse(List.of());
+    private static Candidate whole(Scenario plan) {
+        return new Candidate(plan, plan.spec().time().toNanos());
     }
 
-    private Optional<BurstPlan> episodes(int index, Rng rng) {
+    /// The first pass has each power failure once, so it takes the disks that lose most.
+    private Scenario episodes(Passes.Turn turn, Rng rng) {
+        Scenario supply = swarm.drawnSupply(calibration, rng);
+        Scenario base =
+                turn.isOfFirstPass()
+                        ? supply.withDisk(Objects.requireNonNullElse(space.disk(), DiskKind.STRICT))
+                        : supply;
+        return new EpisodeDesigns(
+                        base,
+                        Objects.requireNonNull(profile),
+                        calibration,
+                        TimeScale.usual(timers, calibration),
+                        fixed().faultNanos(),
+                        rng)
+                .plan(turn.experiments(), !turn.isOfFirstPass());
+    }
+
+    /// Empty unless the try has bursts.
+    private Optional<BurstPlan> bursts(int index, Rng rng) {
         Assignment assignment = assignments.get(index);
         Kind kind = assignment.kind;
-        if (kind == Kind.RANDOM || kind == Kind.RANDOM_WITHOUT_POWER) {
+        if (kind == Kind.RANDOM
+                || kind == Kind.RANDOM_WITHOUT_POWER
+                || kind == Kind.EPISODES
+                || (kind == Kind.SURVEY && hasEpisodes())) {
             return Optional.empty();
         }
         TimeScale usual = TimeScale.usual(timers, calibration);
         // The longer a search runs, the more it can spend on one try.
         TimeScale scale =
-                (kind == Kind.LONG ? usual.beyond(index / 2) : usual)
+                (kind == Kind.LONG ? usual.beyond(Math.max(index, TRIES_PER_LONG) / 2) : usual)
                         .atMost(
                                 space.either(
                                         Space.Part.TIME,
@@ -195,22 +353,22 @@ final class ApplicationPlanner {
                 kind == Kind.SURVEY || kind == Kind.FAILOVER
                         ? swarm.calmSupply()
                         : swarm.drawnSupply(calibration, rng);
-        BurstPlan episodes = new BurstPlan(supply, calibration, scale, fixed(), rng);
+        BurstPlan plan = new BurstPlan(supply, calibration, scale, fixed(), rng);
         if (kind == Kind.SURVEY) {
-            episodes.addSurvey();
+            plan.addSurvey();
         } else if (kind == Kind.FAILOVER) {
-            failovers().forEach((node, pause) -> episodes.addFailover(pause, node));
+            failovers().forEach((node, pause) -> plan.addFailover(pause, node));
         }
-        List<List<Combination>> ordered = new ArrayList<>(assignment.episodes);
+        List<List<Combination>> ordered = new ArrayList<>(assignment.bursts);
         if (space.fixed().contains(Space.Part.TIME)) {
             Collections.shuffle(ordered, rng.random()); // The last ones may not fit.
         }
-        ordered.forEach(episodes::add);
+        ordered.forEach(plan::add);
         if (kind == Kind.LONG) {
-            episodes.addQuietTime();
+            plan.addQuietTime();
         }
-        episodes.addLastBurst();
-        return Optional.of(episodes);
+        plan.addLastBurst();
+        return Optional.of(plan);
     }
 
     private Optional<OwnLoad.Pace> pace() {

@@ -1,8 +1,10 @@
 package dev.ordeal.workloads.search.guided;
 
 import dev.ordeal.workloads.search.application.Combination;
+import dev.ordeal.workloads.search.application.Experiment;
 import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.application.Measurements.Timer;
+import dev.ordeal.workloads.search.application.Passes;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,6 +12,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Adds up the [Measurements] of tries to the bounds of their search. A try without a verdict extends no bound.
 final class BoundsTally {
@@ -40,7 +44,7 @@ final class BoundsTally {
         return !timers.contains(timer);
     }
 
-    SearchBounds bounds(List<String> faultsOff, List<Combination> grid) {
+    SearchBounds bounds(List<String> faultsOff, @Nullable ApplicationPlanner application) {
         return new SearchBounds(
                 activeNanos,
                 longestFaultNanos,
@@ -51,18 +55,45 @@ final class BoundsTally {
                                         || lacks(new Timer(timer.service(), timer.nanos(), true)))
                         .toList(),
                 faultsOff,
-                grid.stream()
-                        .sorted(
-                                Comparator.comparing((Combination cell) -> cell.site().service())
-                                        .thenComparing(cell -> cell.site().event())
-                                        .thenComparing(Combination::column))
-                        .map(cell ->
-                                new SearchBounds.Cell(
-                                        cell.site().service(),
-                                        cell.site().event(),
-                                        cell.column().words(),
-                                        tries.getOrDefault(cell, 0),
-                                        violations.getOrDefault(cell, 0)))
-                        .toList());
+                application == null
+                        ? List.of()
+                        : cells(application)
+                                .sorted(
+                                        Comparator.comparing(SearchBounds.Cell::service)
+                                                .thenComparing(SearchBounds.Cell::event))
+                                .toList(),
+                application == null ? 0 : application.leftOutSites(),
+                0);
+    }
+
+    /// The experiments, or else the combinations of the bursts.
+    private Stream<SearchBounds.Cell> cells(ApplicationPlanner application) {
+        return application
+                .passes()
+                .map(passes -> passes.statuses().stream().map(BoundsTally::cell))
+                .orElseGet(() -> application.grid.combinations().stream().map(this::cell));
+    }
+
+    private static SearchBounds.Cell cell(Passes.Status status) {
+        Experiment experiment = status.experiment();
+        return new SearchBounds.Cell(
+                experiment.point().service(),
+                experiment.eventText(),
+                experiment.column().words(),
+                status.tries(),
+                status.violations(),
+                status.isOfFirstPass(),
+                status.isUnreached());
+    }
+
+    private SearchBounds.Cell cell(Combination cell) {
+        return new SearchBounds.Cell(
+                cell.site().service(),
+                cell.site().event(),
+                cell.column().words(),
+                tries.getOrDefault(cell, 0),
+                violations.getOrDefault(cell, 0),
+                false,
+                false);
     }
 }

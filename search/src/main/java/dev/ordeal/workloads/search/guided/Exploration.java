@@ -10,6 +10,7 @@ import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Search;
+import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.ProcessorTime;
 import dev.ordeal.workloads.triage.BugId;
@@ -57,7 +58,10 @@ public final class Exploration {
     }
 
     /// The state of a search, with the real time since a try showed a new behaviour.
-    public record Progress(int tries, Duration virtualTime, int behaviours, Duration sinceNew) {}
+    ///
+    /// @param firstPass how far it is, in words; empty if the search has none
+    public record Progress(
+            int tries, Duration virtualTime, int behaviours, Duration sinceNew, String firstPass) {}
 
     private final Space space;
     private final Journal journal;
@@ -71,6 +75,7 @@ public final class Exploration {
     private final Set<String> checksThatWarned = new HashSet<>();
     private final Cancellation interrupt = new Cancellation();
     private final double earlierCpuSeconds = ProcessorTime.ofEndedChildren();
+    private final FirstPassClock firstPass = new FirstPassClock();
     private long lastNewNanos = System.nanoTime();
     private int nextIndex;
     private boolean goesOn = true;
@@ -102,6 +107,7 @@ public final class Exploration {
             discoveries.forEach(this::remember);
         });
         nextIndex = plans.tries();
+        plans.passes().ifPresent(firstPass::start);
     }
 
     /// Keeps a resumed search from reporting a finding again.
@@ -145,8 +151,12 @@ public final class Exploration {
     }
 
     private SearchSummary summary() {
-        return counts.summary(
-                Reach.of(space, plans), plans.bounds(space), known, interrupt.isCancelled());
+        return counts.summary(Reach.of(space, plans), bounds(), known, interrupt.isCancelled());
+    }
+
+    private SearchBounds bounds() {
+        return plans.bounds(space)
+                .withSecondsLeft(plans.passes().map(firstPass::secondsLeft).orElse(0L));
     }
 
     /// The verdict does not depend on the page.
@@ -324,6 +334,7 @@ public final class Exploration {
                 listener.note("warning in try %s: %s".formatted(index, warning.getValue()));
             }
         }
+        noteEpisodes(index, seen);
         if (plans.isOptionalSurvey(index) && result.didNotStart()) {
             listener.note(
                     "no try will have --nodes %s: %s"
@@ -349,6 +360,7 @@ public final class Exploration {
         journal.addUsedFiles(result.usedFiles());
         journal.append(line);
         learn(line);
+        plans.passes().ifPresent(firstPass::start);
         page.count(result.tested());
         if (page.isDue() || !discoveries.isEmpty()) {
             writePage(false);
@@ -361,7 +373,26 @@ public final class Exploration {
                         plans.tries(),
                         Duration.ofNanos(counts.virtualNanos()),
                         plans.behaviours().size(),
-                        Duration.ofNanos(System.nanoTime() - lastNewNanos)));
+                        Duration.ofNanos(System.nanoTime() - lastNewNanos),
+                        bounds().progressOfFirstPass().orElse("")));
+    }
+
+    private void noteEpisodes(int index, Observation seen) {
+        Measurements measured = seen.measurements();
+        if (measured == null) {
+            return;
+        }
+        if (measured.profile() != null
+                && !measured.profile().takesFreshKeys()
+                && !space.fixed().contains(Space.Part.KEYS)) {
+            listener.note(
+                    "note: a new key does not behave like the first ones, so episodes share those");
+        }
+        if (measured.episodes() != null && !measured.episodes().earlyEnd().isEmpty()) {
+            listener.note(
+                    "warning in try %s: %s. Its remaining episodes are planned again"
+                            .formatted(index, measured.episodes().earlyEnd()));
+        }
     }
 
     /// A try leaves no logs. A recorded run of it fails in the same way, and keeps the logs that its message names.

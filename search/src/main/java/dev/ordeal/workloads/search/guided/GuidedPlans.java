@@ -5,6 +5,7 @@ import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.PlanSource;
 import dev.ordeal.workloads.search.application.Measurements;
+import dev.ordeal.workloads.search.application.Passes;
 import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.coverage.Corpus;
 import dev.ordeal.workloads.search.coverage.Feature;
@@ -87,22 +88,20 @@ final class GuidedPlans implements PlanSource {
     }
 
     SearchBounds bounds(Space space) {
-        return bounds.bounds(
-                space.faultsOff(),
-                planner.application == null ? List.of() : planner.application.grid.combinations());
+        return bounds.bounds(space.faultsOff(), planner.application);
     }
 
-    /// The grid can grow at once, because its turns are given out only between generations.
+    /// Empty unless the search has episodes, and its survey is over.
+    Optional<Passes> passes() {
+        return Optional.ofNullable(planner.application).flatMap(ApplicationPlanner::passes);
+    }
+
     private void measure(int index, Observation seen) {
         ApplicationPlanner application = planner.application;
-        Measurements measured = seen.measurements();
-        if (application == null || measured == null) {
-            bounds.add(seen, List.of());
-            return;
+        bounds.add(seen, application == null ? List.of() : application.count(index, seen));
+        if (application != null) {
+            pending.add(() -> application.learn(index, seen));
         }
-        bounds.add(seen, application.struck(index, measured.struck()));
-        measured.sites().forEach(site -> application.grid.add(site, /* isRare= */ index > 1));
-        pending.add(() -> application.learn(index, seen));
     }
 
     /// Takes what the next try has shown.
@@ -111,7 +110,7 @@ final class GuidedPlans implements PlanSource {
         Observation seen = delta.observation();
         measure(index, seen);
         // The tails of a violated plan would show its violation again, and a survey is long and
-        // dull.
+        // dull. Episodes have no times at which to cut them.
         Candidate plan =
                 index < planner.surveys()
                                 || seen.behaviours().isEmpty()
@@ -121,7 +120,9 @@ final class GuidedPlans implements PlanSource {
         List<Corpus.Entry> entries = new ArrayList<>();
         seen.behaviours()
                 .forEach((feature, nanos) -> {
-                    if (plan != null && nanos != Features.NO_TIME) {
+                    if (plan != null
+                            && plan.whole().plan().episodes().isEmpty()
+                            && nanos != Features.NO_TIME) {
                         entries.add(new Corpus.Entry(feature, nanos, plan));
                     }
                     featureNumbers.put(feature, features.size());
@@ -139,7 +140,7 @@ final class GuidedPlans implements PlanSource {
         pending.clear();
         generationEnd += nextSize;
         if (planner.application != null) {
-            planner.application.assignUpTo(generationEnd);
+            generationEnd = planner.application.assignUpTo(generationEnd);
         }
         nextSize = Math.min(GENERATION, 2 * nextSize);
     }

@@ -171,7 +171,9 @@ public final class MergedSearch {
                 Math.max(one.longestUptimeNanos(), other.longestUptimeNanos()),
                 List.copyOf(timers.values()),
                 one.faultsOff(),
-                List.copyOf(grid.values()));
+                List.copyOf(grid.values()),
+                Math.max(one.leftOutEvents(), other.leftOutEvents()),
+                Math.max(one.secondsLeft(), other.secondsLeft()));
     }
 
     private static SearchBounds.Cell sum(SearchBounds.Cell one, SearchBounds.Cell other) {
@@ -180,6 +182,8 @@ public final class MergedSearch {
                 one.event(),
                 one.fault(),
                 one.tries() + other.tries(),
-                one.violations() + other.violations());
+                one.violations() + other.violations(),
+                one.isOfFirstPass() || other.isOfFirstPass(),
+                one.isUnreached() && other.isUnreached());
     }
 }

@@ -1,11 +1,13 @@
 package dev.ordeal.workloads.search.guided;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.workloads.search.application.Measurements;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -13,28 +15,83 @@ import java.util.stream.Collectors;
 ///
 /// @param activeNanos the virtual time without idle seconds
 /// @param faultsOff the faults that it was not allowed to inject
-/// @param grid by service, event and severity of the fault; empty unless the system is an application
+/// @param grid by service and event; empty unless the system is an application
+/// @param leftOutEvents the kinds of event that came after too many others of their sort, and are in no cell
+/// @param secondsLeft about how long the rest of the first pass would take; 0 if that is unknown
 public record SearchBounds(
         long activeNanos,
         long longestFaultNanos,
         long longestUptimeNanos,
         List<Measurements.Timer> timers,
         List<String> faultsOff,
-        List<Cell> grid) {
+        List<Cell> grid,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int leftOutEvents,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long secondsLeft) {
+    private static final int MAX_UNREACHED = 4;
     private static final int MAX_TIMERS = 8;
 
     /// One combination of service, kind of event and fault.
     ///
     /// @param tries those with a verdict in which the fault struck there
     /// @param violations how many of them were violated, by this or another of their faults
-    public record Cell(String service, String event, String fault, int tries, int violations) {}
+    /// @param isUnreached whether episodes were planned for it, and did not reach its event or got no verdict
+    public record Cell(
+            String service,
+            String event,
+            String fault,
+            int tries,
+            int violations,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isOfFirstPass,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isUnreached) {}
 
     public long untried() {
         return grid.stream().filter(cell -> cell.tries == 0).count();
     }
 
-    public List<String> sentences() {
+    SearchBounds withSecondsLeft(long seconds) {
+        return new SearchBounds(
+                activeNanos,
+                longestFaultNanos,
+                longestUptimeNanos,
+                timers,
+                faultsOff,
+                grid,
+                leftOutEvents,
+                seconds);
+    }
+
+    private List<Cell> firstPass() {
+        return grid.stream().filter(Cell::isOfFirstPass).toList();
+    }
+
+    /// `31 of 164 done, about 5 min left`; empty if the search has no first pass.
+    public Optional<String> progressOfFirstPass() {
+        List<Cell> cells = firstPass();
+        long done = cells.stream().filter(cell -> cell.tries > 0).count();
+        long unreached = cells.stream().filter(Cell::isUnreached).count();
+        String left = secondsLeft < 90 ? secondsLeft + " s" : (secondsLeft + 30) / 60 + " min";
+        return Optional.of(
+                        "%s of %s done".formatted(done, cells.size())
+                                + (unreached > 0 ? ", " + unreached + " not reached" : "")
+                                + (secondsLeft > 0 && done + unreached < cells.size()
+                                        ? ", about " + left + " left"
+                                        : ""))
+                .filter(text -> !cells.isEmpty());
+    }
+
+    private List<String> ofCombinations() {
         List<String> sentences = new ArrayList<>();
+        progressOfFirstPass().ifPresent(progress -> sentences.add("First pass: " + progress));
+        List<String> unreached =
+                firstPass().stream()
+                        .filter(Cell::isUnreached)
+                        .map(cell -> cell.service + " " + cell.event)
+                        .map(String::strip)
+                        .distinct()
+                        .toList();
+        if (!unreached.isEmpty()) {
+            sentences.add("No episode reached: " + firstOf(unreached, MAX_UNREACHED, "; "));
+        }
         if (!grid.isEmpty()) {
             sentences.add(
                     "Combinations of service, event and fault: %s of %s tried"
@@ -54,6 +111,22 @@ public record SearchBounds(
                                             "%s (%s)".formatted(fault.getKey(), fault.getValue()))
                                     .collect(Collectors.joining(", ")));
         }
+        if (leftOutEvents > 0) {
+            sentences.add(
+                    "Left out: %s further kinds of event, because their services have too many of one sort"
+                            .formatted(leftOutEvents));
+        }
+        return sentences;
+    }
+
+    private static String firstOf(List<String> items, int most, String separator) {
+        int more = items.size() - most;
+        return items.stream().limit(most).collect(Collectors.joining(separator))
+                + (more > 0 ? separator + "and " + more + " more" : "");
+    }
+
+    public List<String> sentences() {
+        List<String> sentences = ofCombinations();
         if (longestUptimeNanos > 0) {
             sentences.add(
                     "Longest fault: %s; longest uptime of a node: %s"
@@ -74,11 +147,7 @@ public record SearchBounds(
                                                 : " in " + timer.service()))
                         .toList();
         if (!unfired.isEmpty()) {
-            int more = unfired.size() - MAX_TIMERS;
-            sentences.add(
-                    "Timers that never fired: "
-                            + unfired.stream().limit(MAX_TIMERS).collect(Collectors.joining(", "))
-                            + (more > 0 ? ", and " + more + " more" : ""));
+            sentences.add("Timers that never fired: " + firstOf(unfired, MAX_TIMERS, ", "));
         }
         if (!faultsOff.isEmpty()) {
             sentences.add("Faults that were off: " + String.join(", ", faultsOff));

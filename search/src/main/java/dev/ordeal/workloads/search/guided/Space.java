@@ -16,6 +16,7 @@ import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Tolerance;
+import dev.ordeal.workloads.search.application.Share;
 import dev.ordeal.workloads.session.LiveClusters;
 import java.util.Collections;
 import java.util.List;
@@ -36,7 +37,8 @@ public record Space(
         Set<Part> fixed,
         @Nullable FaultPace pace,
         @Nullable DiskKind disk,
-        @Nullable Scenario around) {
+        @Nullable Scenario around,
+        Share share) {
     public enum Part {
         NODES,
         CLIENTS,
@@ -48,6 +50,21 @@ public record Space(
 
     public Space {
         fixed = Set.copyOf(fixed);
+    }
+
+    /// A search that shares its work with no other.
+    public Space(
+            RunSpec base,
+            RunRules rules,
+            Set<Part> fixed,
+            @Nullable FaultPace pace,
+            @Nullable DiskKind disk,
+            @Nullable Scenario around) {
+        this(base, rules, fixed, pace, disk, around, Share.ALL);
+    }
+
+    public Space withShare(Share other) {
+        return new Space(base, rules, fixed, pace, disk, around, other);
     }
 
     TestedSystem system() {

@@ -1,0 +1,80 @@
+package dev.ordeal.workloads.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `ordeal explore` on small applications, in which episodes find each kind of bug.
+final class EpisodeSearchIT {
+    private static final String EXPLORE =
+            "explore operations --system DIR/ordeal.yaml --results DIR/results --seed 1 --shrink 0s ";
+
+    @TempDir private Path directory;
+
+    private String exploreLists(int exitCode, String bug, String options) throws IOException {
+        return Lists.in(directory, bug).ordeal(exitCode, EXPLORE + options);
+    }
+
+    @Test
+    void aMissingFsyncIsFoundInTheFirstGeneration() throws IOException {
+        assertThat(exploreLists(1, "no-sync", "--tries 9"))
+                .contains("VIOLATED: no element is lost", "power");
+    }
+
+    @Test
+    void aLateAnswerOfAnOutsideServiceTakesEffect() throws IOException {
+        assertThat(exploreLists(2, "none", "--faults outside:late --tries 2"))
+                .contains("First pass: 1 of 1 done");
+    }
+
+    @Test
+    void theEpisodesAfterAFailedRecoveryArePlannedAgain() throws IOException {
+        assertThat(exploreLists(0, "gives-up", "--faults kill:store --tries 12"))
+                .contains(
+                        "did not recover from kill one:store",
+                        "worker no longer gets to \"call POST /send\"")
+                .containsPattern("First pass: (\\d+) of \\1 done");
+    }
+
+    @Test
+    void episodesShareTheKeysOfAnApplicationThatKnowsNoOthers() throws IOException {
+        assertThat(exploreLists(2, "fixed-keys", "--faults hold --tries 2"))
+                .contains("a new key does not behave like the first ones", "2 valid")
+                .doesNotContain("not reached");
+    }
+
+    @Test
+    void aPrimaryThatIsCutOffFromItsReplicaLosesWhatItAcknowledgedAlone() throws IOException {
+        assertThat(exploreSentinel(1, 0)).contains("VIOLATED: no element is lost");
+    }
+
+    @Test
+    void aPrimaryThatWaitsForItsReplicaLosesNothing() throws IOException {
+        assertThat(exploreSentinel(2, 1))
+                .contains("2 valid")
+                .containsPattern("First pass: (\\d+) of \\1 done");
+    }
+
+    private String exploreSentinel(int exitCode, int copies) throws IOException {
+        DescribedService service = new DescribedService(directory);
+        service.write(
+                "sentinel.py",
+                """
+                name: sets
+                services:
+                  primary: {start: [python3, sentinel.py, primary, "{data}", "0"], ports: [6379]}
+                  replica: {start: [python3, sentinel.py, replica, "{data}", "0"], ports: [6379], after: [primary]}
+                  sentinel: {start: [python3, sentinel.py, sentinel, "{data}", "0"], ports: [6379], after: [replica]}
+                  web: {start: [python3, sentinel.py, web, "{data}", "COPIES"], ports: {client: 8000}, after: [sentinel]}
+                operations:
+                  add: {http: "POST /{key}/{value}"}
+                checks:
+                  no element is lost: {each: add, http: "GET /{key}", where: {/: "{value}"}, wait: false}
+                """
+                        .replace("COPIES", Integer.toString(copies)));
+        return service.ordeal(exitCode, EXPLORE + "--faults partition:primary --tries 2");
+    }
+}

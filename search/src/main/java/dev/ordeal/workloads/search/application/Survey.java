@@ -1,0 +1,101 @@
+package dev.ordeal.workloads.search.application;
+
+import static dev.ordeal.workloads.search.strategy.Window.MILLI;
+
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.Episode;
+import dev.ordeal.workloads.plan.Episode.Request;
+import dev.ordeal.workloads.plan.FreshKeys;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.workload.DescribedWorkload;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The episodes without faults from which a [Profile] is made. Each has one request, and a pause in which its late work shows.
+public final class Survey {
+    /// All kinds in the order of the description, twice, on a key of the run.
+    static final String KNOWN_KEY = "survey of a known key";
+
+    /// The same on a fresh key.
+    static final String FRESH_KEY = "survey of a fresh key";
+
+    /// Each kind on a fresh key of its own.
+    static final String ALONE = "survey of one operation";
+
+    static final String NEW_CLIENT = "survey of a log-in";
+    static final String IDLE = "survey of idle time";
+    private static final String AT_ONCE = "two requests at once";
+    private static final String LATE_WORK = "survey of late work";
+
+    /// So many clients also carry out the reads of the end. The others have not logged in when their episode begins.
+    static final int REGULAR_CLIENTS = 3;
+
+    private static final long PAUSE_NANOS = 2_000 * MILLI;
+    private static final long IDLE_NANOS = 11_000 * MILLI;
+
+    private Survey() {}
+
+    /// Replaces the load of a plan for the workload `operations`.
+    ///
+    /// @param triesFreshKeys false if the user has chosen the keys
+    public static Scenario of(Scenario base, boolean triesFreshKeys) {
+        RunSpec spec = base.spec();
+        DescribedWorkload workload = (DescribedWorkload) spec.workload();
+        List<String> kinds = kinds(workload);
+        String known = workload.key(spec.keys());
+        List<Episode> episodes = new ArrayList<>(twoRounds(workload, KNOWN_KEY, known));
+        if (triesFreshKeys) {
+            episodes.addAll(twoRounds(workload, FRESH_KEY, FreshKeys.key(workload, 0)));
+            for (int kind = 1; kind < kinds.size(); kind++) {
+                episodes.add(single(workload, ALONE, FreshKeys.key(workload, kind), 0, kind));
+            }
+        }
+        episodes.add(single(workload, NEW_CLIENT, known, REGULAR_CLIENTS, 0));
+        episodes.add(single(workload, NEW_CLIENT, known, REGULAR_CLIENTS + 1, 0));
+        for (String kind : kinds) {
+            episodes.add(
+                    Episode.of(AT_ONCE, known)
+                            .withDuring(
+                                    List.of(
+                                            new Request(0, workload.ofKind(kind, known, "1")),
+                                            new Request(1, workload.ofKind(kind, known, "2")))));
+        }
+        episodes.add(Episode.of(LATE_WORK, known).withReads(IDLE_NANOS, List.of()));
+        episodes.add(Episode.of(IDLE, known).withReads(IDLE_NANOS, List.of()));
+        return withEpisodes(base, FreshKeys.withFreshValues(episodes));
+    }
+
+    /// The same plan with these episodes, and with few other clients, since each may have to log in.
+    public static Scenario withEpisodes(Scenario base, List<Episode> episodes) {
+        return base.withEpisodes(episodes)
+                .withClients(
+                        REGULAR_CLIENTS * Math.max(1, base.spec().services().clientNodes().size()));
+    }
+
+    static List<String> kinds(DescribedWorkload workload) {
+        return workload.own().orElseThrow().load().stream().map(OwnLoad.Kind::name).toList();
+    }
+
+    private static List<Episode> twoRounds(DescribedWorkload workload, String purpose, String key) {
+        int kinds = kinds(workload).size();
+        List<Episode> episodes = new ArrayList<>();
+        for (int place = 0; place < 2 * kinds; place++) {
+            episodes.add(single(workload, purpose, key, 0, place));
+        }
+        return episodes;
+    }
+
+    /// @param place chooses the kind, and seeds its values, so that both keys get the same ones
+    private static Episode single(
+            DescribedWorkload workload, String purpose, String key, int client, int place) {
+        List<String> kinds = kinds(workload);
+        Request request =
+                new Request(
+                        client,
+                        workload.ofKind(
+                                kinds.get(place % kinds.size()), key, Integer.toString(place + 1)),
+                        place == 0 || purpose.equals(ALONE) ? PAUSE_NANOS : 0);
+        return Episode.of(purpose, key).withFirst(request).withReads(PAUSE_NANOS, List.of());
+    }
+}
