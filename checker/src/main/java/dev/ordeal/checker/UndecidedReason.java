@@ -14,6 +14,9 @@ public enum UndecidedReason {
     /// The same for a violation that does not look like missing work, of a check program without `wait`.
     UNCLEAR_IF_LATE,
 
+    /// The serial check saw an anomaly, but the run has too few episodes to confirm it. A search follows it up with a try of its own.
+    UNCONFIRMED,
+
     /// A check program crashed, took too long, or could not be started.
     PROGRAM_FAILED,
 
@@ -25,6 +28,6 @@ public enum UndecidedReason {
 
     /// Whether a run with such a check may have had a violation that nobody saw.
     public boolean mayHideViolation() {
-        return this != NOTHING_TO_CHECK;
+        return this != NOTHING_TO_CHECK && this != UNCONFIRMED;
     }
 }

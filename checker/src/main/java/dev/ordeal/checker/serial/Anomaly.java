@@ -1,0 +1,83 @@
+package dev.ordeal.checker.serial;
+
+import static dev.ordeal.checker.serial.SerialCheck.ANSWERS;
+
+import java.io.Serializable;
+import java.util.List;
+import java.util.Locale;
+
+/// A result of a pair that no serial order has. It is identified by its pair and its field.
+///
+/// @param pair as the user names it: `close + rename`, or `interrupted pay`
+/// @param field the path of the first of the rows
+/// @param isConfirmed whether the history has it on several keys, after late work, with enough references and controls
+/// @param keys the episodes that show it
+/// @param fault that of the first of these episodes, in words
+/// @param operations the indexes of that episode's pair, and of the last read of the field
+/// @param headings of the columns: two serial results, and what happened
+/// @param rows the fields that differ
+public record Anomaly(
+        String pair,
+        String field,
+        Kind kind,
+        boolean isConfirmed,
+        List<String> keys,
+        String fault,
+        List<Integer> operations,
+        List<String> headings,
+        List<Row> rows)
+        implements Serializable {
+    /// The most serious first.
+    public enum Kind {
+        LOST_UPDATE,
+        DUPLICATE,
+        BOTH_ACCEPTED,
+        HALF_DONE,
+        WRONG_STATE;
+
+        public String words() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+    }
+
+    /// A field, with a cell for each heading.
+    public record Row(String field, List<String> cells) implements Serializable {}
+
+    /// Part of the id of a bug, so the wording must not change.
+    public String symptom() {
+        return pair + ": " + field;
+    }
+
+    public String sentence() {
+        List<String> cells = rows.getFirst().cells();
+        String serial =
+                cells.get(0).equals(cells.get(1))
+                        ? cells.get(0)
+                        : cells.get(0) + " or " + cells.get(1);
+        return "%s: after %s, %s %s %s, but serial requests give %s"
+                .formatted(
+                        kind.words(),
+                        pair,
+                        field.equals(ANSWERS) ? "the answers" : field,
+                        field.equals(ANSWERS) ? "are" : "is",
+                        cells.get(2),
+                        serial);
+    }
+
+    /// The line under `serial` with which the user tolerates it.
+    public String acceptingLine() {
+        List<String> fields =
+                rows.stream().map(Row::field).distinct().map(Anomaly::inYaml).toList();
+        return "accept: {%s: %s}"
+                .formatted(pair, fields.size() == 1 ? fields.getFirst() : fields.toString());
+    }
+
+    private static String inYaml(String path) {
+        return path.matches("\\w[\\w/*.@~-]*") ? path : "'" + path.replace("'", "''") + "'";
+    }
+
+    Anomaly seenOn(List<String> allKeys, boolean confirmed) {
+        return new Anomaly(
+                pair, field, kind, confirmed, allKeys, fault, operations, headings, rows);
+    }
+}

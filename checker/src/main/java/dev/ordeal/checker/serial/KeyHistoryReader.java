@@ -1,0 +1,229 @@
+package dev.ordeal.checker.serial;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.ordeal.checker.EpisodeRecord;
+import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.serial.KeyHistory.Actor;
+import dev.ordeal.checker.serial.KeyHistory.Answer;
+import dev.ordeal.checker.serial.KeyHistory.Reads;
+import dev.ordeal.checker.serial.KeyHistory.Sent;
+import dev.ordeal.checker.serial.SerialCheck.Request;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Collects the operations of each serial episode of a history.
+final class KeyHistoryReader {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /// With these, a proxy says that the application did not answer.
+    private static final Set<Integer> NO_ANSWER = Set.of(0, 502, 503, 504);
+
+    private final SerialCheck check;
+    private final History history;
+    private final Map<String, String> routesByRead;
+    private final Map<String, List<Operation>> operationsByKey;
+
+    /// By route, how many effects belong to earlier episodes.
+    private final Map<String, Integer> attributedEffects = new HashMap<>();
+
+    KeyHistoryReader(SerialCheck check, History history) {
+        this.check = check;
+        this.history = history;
+        routesByRead =
+                check.stubs().stream()
+                        .collect(Collectors.toMap(SerialCheck::readOfStub, route -> route));
+        operationsByKey =
+                history.operations().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        operation -> String.valueOf(operation.key())));
+    }
+
+    /// Call it once.
+    List<KeyHistory> read() {
+        Map<String, Draft> drafts = new LinkedHashMap<>();
+        for (EpisodeRecord episode : EpisodeRecord.allIn(history)) {
+            Purpose.ofLabel(episode.purpose())
+                    .ifPresent(purpose ->
+                            drafts.computeIfAbsent(
+                                            episode.key(), key -> new Draft(episode, purpose))
+                                    .add(episode));
+        }
+        return drafts.values().stream().map(Draft::finished).toList();
+    }
+
+    private Answer answer(Operation operation) {
+        int index = operation.index();
+        int status = history.responses(index).status();
+        if (operation.outcome() == Outcome.OK) {
+            return Answer.DONE;
+        }
+        if (history.observed(index)
+                || history.errorKind(index) == ErrorKind.REJECTED
+                || status / 100 == 4) {
+            return Answer.REFUSED;
+        }
+        boolean isSqlError =
+                history.responses(index).all().isEmpty()
+                        && history.errorKind(index) != ErrorKind.OTHER;
+        return NO_ANSWER.contains(status) && !isSqlError ? Answer.NONE : Answer.ERROR;
+    }
+
+    private Sent sent(Operation operation, String key) {
+        Request request = check.requestOf(operation.f(), operation.argument());
+        String argument = JSON.valueToTree(sorted(operation.argument())).toString();
+        return new Sent(
+                new Actor(request, SerialKeys.renamed(argument, key, SerialKeys.COMMON_KEY)),
+                answer(operation),
+                history.responses(operation.index()).status(),
+                operation,
+                history.endedNanos(operation.index()));
+    }
+
+    private static @Nullable Object sorted(@Nullable Object argument) {
+        return argument instanceof Map<?, ?> fields
+                ? new TreeMap<Object, Object>(fields)
+                : argument;
+    }
+
+    /// One key, while its episodes are read.
+    private final class Draft {
+        private final EpisodeRecord first;
+        private final Purpose purpose;
+        private final Set<String> startsDue = new HashSet<>(check.starts());
+        private final List<Sent> requests = new ArrayList<>();
+        private final List<Reads> rounds = new ArrayList<>();
+        private final NavigableMap<String, ArrayNode> effects = new TreeMap<>();
+        private String flaw = "";
+
+        Draft(EpisodeRecord first, Purpose purpose) {
+            this.first = first;
+            this.purpose = purpose;
+        }
+
+        void add(EpisodeRecord episode) {
+            if (episode.ending() != EpisodeRecord.Ending.COMPLETED) {
+                addFlaw(
+                        episode.problem().isEmpty()
+                                ? "the run ended too early"
+                                : episode.problem());
+            }
+            List<Operation> reads = new ArrayList<>();
+            for (Operation operation : operationsByKey.getOrDefault(episode.key(), List.of())) {
+                long nanos = operation.invokedNanos();
+                boolean isRecoveryProbe =
+                        nanos >= episode.recoveryNanos() && nanos < episode.afterNanos();
+                if (nanos < episode.beginNanos() || nanos > episode.endNanos()) {
+                    continue;
+                }
+                if (startsDue.contains(operation.f())) {
+                    addStart(operation);
+                } else if (!check.reads().contains(operation.f())
+                        && !routesByRead.containsKey(operation.f())) {
+                    addRoundBeforeRetry(reads);
+                    requests.add(sent(operation, episode.key()));
+                } else if (!isRecoveryProbe
+                        && rounds.stream()
+                                .noneMatch(round -> round.operations().contains(operation))) {
+                    reads.add(operation);
+                }
+            }
+            addRound(reads, episode.readsNanos()).ifPresent(this::addFlaw);
+        }
+
+        private void addStart(Operation start) {
+            if (answer(start) == Answer.REFUSED) {
+                addFlaw(
+                        "%s is refused on a fresh key, such as %s"
+                                .formatted(start.f(), first.key()));
+            }
+            if (answer(start) == Answer.DONE || answer(start) == Answer.REFUSED) {
+                startsDue.remove(start.f());
+            }
+        }
+
+        /// It only serves a note, so it may be incomplete.
+        private void addRoundBeforeRetry(List<Operation> reads) {
+            if (!reads.isEmpty()) {
+                var unused = addRound(reads, reads.getFirst().invokedNanos());
+                reads.clear();
+            }
+        }
+
+        /// @return why the round is incomplete, and was not added
+        private Optional<String> addRound(List<Operation> reads, long nanos) {
+            NavigableMap<String, JsonNode> results = new TreeMap<>();
+            NavigableMap<String, String> statuses = new TreeMap<>();
+            Map<String, String> problems = new LinkedHashMap<>();
+            check.reads()
+                    .forEach(name ->
+                            problems.put(name, "the read %s got no answer".formatted(name)));
+            for (Operation read : reads) {
+                String route = routesByRead.get(read.f());
+                String nextPage = history.responses(read.index()).nextPage();
+                if (route != null) {
+                    addEffects(route, read);
+                } else if (!nextPage.isEmpty()) {
+                    problems.put(
+                            read.f(),
+                            "the read %s has further pages: add  pages: %s  to it"
+                                    .formatted(read.f(), nextPage));
+                } else if (answer(read) != Answer.NONE) {
+                    problems.remove(read.f());
+                    if (read.outcome() == Outcome.OK
+                            && read.result() instanceof Result.Value(Object value)
+                            && value != null) {
+                        results.put(read.f(), JSON.valueToTree(value));
+                    } else {
+                        statuses.put(read.f(), sent(read, first.key()).answerText());
+                    }
+                }
+            }
+            effects.forEach((route, rows) ->
+                    results.put(SerialCheck.OUTSIDE + "/" + route, rows.deepCopy()));
+            if (problems.isEmpty()) {
+                rounds.add(new Reads(nanos, results, statuses, List.copyOf(reads)));
+            }
+            return problems.values().stream().findFirst();
+        }
+
+        /// A stub returns all effects of the run. Those since its last read belong to this episode.
+        private void addEffects(String route, Operation read) {
+            if (read.result() instanceof Result.Value(List<?> all)) {
+                ArrayNode own = effects.computeIfAbsent(route, name -> JSON.createArrayNode());
+                all.stream()
+                        .skip(attributedEffects.getOrDefault(route, 0))
+                        .map(JSON::<JsonNode>valueToTree)
+                        .forEach(own::add);
+                attributedEffects.put(route, all.size());
+            } else {
+                addFlaw("the effects at %s could not be read".formatted(route));
+            }
+        }
+
+        private void addFlaw(String why) {
+            flaw = flaw.isEmpty() ? why : flaw;
+        }
+
+        KeyHistory finished() {
+            return new KeyHistory(
+                    first.key(), purpose, first.fault(), first.reached(), requests, rounds, flaw);
+        }
+    }
+}

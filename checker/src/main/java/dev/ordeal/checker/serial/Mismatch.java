@@ -1,0 +1,228 @@
+package dev.ordeal.checker.serial;
+
+import dev.ordeal.checker.serial.Anomaly.Kind;
+import dev.ordeal.checker.serial.Anomaly.Row;
+import dev.ordeal.checker.serial.Field.Aspect;
+import dev.ordeal.checker.serial.KeyHistory.Actor;
+import dev.ordeal.checker.serial.KeyHistory.Sent;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Compares the reads of one episode with all serial executions that could explain its answers.
+final class Mismatch {
+    private static final int MAX_CELL = 200;
+
+    private final Pair pair;
+    private final References references;
+    private final KeyHistory episode;
+    private final State state;
+    private final List<String> accepted;
+
+    /// @param accepted the fields that may differ
+    Mismatch(
+            Pair pair,
+            References references,
+            KeyHistory episode,
+            KeyHistory.Reads reads,
+            List<String> accepted) {
+        this.pair = pair;
+        this.references = references;
+        this.episode = episode;
+        this.accepted = accepted;
+        state = references.stateOf(episode, reads);
+    }
+
+    /// Empty if a serial execution explains the episode.
+    Optional<Anomaly> anomaly() {
+        List<List<Sent>> explaining = orders().stream().filter(this::hasSameSuccesses).toList();
+        if (explaining.isEmpty() && !accepted.contains(SerialCheck.ANSWERS)) {
+            List<Row> rows = new ArrayList<>(List.of(answers()));
+            rows.addAll(rows(differences(orders())));
+            return Optional.of(anomaly(Kind.BOTH_ACCEPTED, rows));
+        }
+        List<Field> fields = differences(explaining.isEmpty() ? orders() : explaining);
+        return fields.isEmpty()
+                ? Optional.empty()
+                : Optional.of(anomaly(kind(fields.getFirst()), rows(fields)));
+    }
+
+    /// A request that did not succeed may count or not.
+    private List<List<Sent>> orders() {
+        Sent first = episode.first();
+        Sent second = episode.second();
+        List<List<Sent>> orders =
+                new ArrayList<>(List.of(List.of(first, second), List.of(second, first)));
+        if (!first.isDone()) {
+            orders.add(List.of(second));
+        }
+        if (!second.isDone()) {
+            orders.add(List.of(first));
+        }
+        if (!first.isDone() && !second.isDone()) {
+            orders.add(List.of());
+        }
+        return orders;
+    }
+
+    private List<Actor> sequence(List<Sent> order) {
+        return pair.then(order.stream().map(Sent::actor).toArray(Actor[]::new));
+    }
+
+    /// Whether each request that succeeded also does so in this order. Deleting twice does no harm, and a retry may succeed again because
+    /// the fault has undone the first attempt.
+    private boolean hasSameSuccesses(List<Sent> order) {
+        List<Sent> serial = references.of(sequence(order)).getFirst().requests();
+        for (int i = 0; i < order.size() && !pair.isRetry(); i++) {
+            Sent sent = order.get(i);
+            if (sent.isDone()
+                    && !sent.actor().request().deletes()
+                    && !serial.get(pair.preparation().size() + i).isDone()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// The differences from the nearest of these orders, beginning with those that no order has. Empty if one order matches.
+    private List<Field> differences(List<List<Sent>> orders) {
+        List<NavigableSet<Field>> byOrder =
+                orders.stream()
+                        .map(order -> differences(references.after(sequence(order))))
+                        .toList();
+        NavigableSet<Field> nearest =
+                byOrder.stream().min(Comparator.comparingInt(NavigableSet::size)).orElseThrow();
+        if (nearest.isEmpty()) {
+            return List.of();
+        }
+        List<Field> impossible =
+                nearest.stream()
+                        .filter(field -> byOrder.stream().allMatch(other -> other.contains(field)))
+                        .sorted(Field.MOST_TELLING_FIRST)
+                        .toList();
+        NavigableSet<Field> others = new TreeSet<>(Field.MOST_TELLING_FIRST);
+        others.addAll(nearest);
+        if (impossible.isEmpty()) {
+            // A mixture of two orders is only recognizable with the fields of both.
+            byOrder.stream().limit(2).forEach(others::addAll);
+        }
+        return withoutConsequences(
+                Stream.concat(impossible.stream(), others.stream()).distinct().toList());
+    }
+
+    private NavigableSet<Field> differences(State serial) {
+        NavigableSet<Field> fields = state.differences(serial);
+        for (String path : accepted) {
+            fields.removeIf(field ->
+                    field.isWithin(path)
+                            || (field.aspect() == Aspect.ROWS
+                                    && Field.isWithin(path, field.path())));
+        }
+        return fields;
+    }
+
+    /// Leaves out what is inside a list of another length or a missing object, and rows whose values already differ.
+    private static List<Field> withoutConsequences(List<Field> fields) {
+        return fields.stream()
+                .filter(field ->
+                        fields.stream()
+                                .filter(other -> !other.equals(field))
+                                .noneMatch(other -> explains(other, field)))
+                .toList();
+    }
+
+    private static boolean explains(Field cause, Field field) {
+        if (cause.isStructural() && field.isWithin(cause.path())) {
+            return cause.compareTo(field) < 0;
+        }
+        return field.aspect() == Aspect.ROWS && cause.isWithin(field.path() + Field.ELEMENTS);
+    }
+
+    private Kind kind(Field field) {
+        List<State> serial = pair.shown().stream().map(references::after).toList();
+        boolean isDuplicate =
+                field.aspect() == Aspect.LENGTH
+                        ? serial.stream()
+                                .allMatch(other -> state.length(field) > other.length(field))
+                        : serial.stream()
+                                .allMatch(other ->
+                                        state.repetitions(field) > other.repetitions(field));
+        if (isDuplicate) {
+            return Kind.DUPLICATE;
+        }
+        if (!episode.first().isDone() || !episode.second().isDone()) {
+            return Kind.HALF_DONE;
+        }
+        boolean isAsAfterOne =
+                Stream.of(pair.then(pair.a()), pair.then(pair.b()))
+                        .anyMatch(
+                                alone -> references.after(alone).at(field).equals(state.at(field)));
+        return isAsAfterOne
+                        && serial.stream()
+                                .noneMatch(other -> other.at(field).equals(state.at(field)))
+                ? Kind.LOST_UPDATE
+                : Kind.WRONG_STATE;
+    }
+
+    private List<Row> rows(List<Field> fields) {
+        List<State> columns =
+                Stream.concat(pair.shown().stream().map(references::after), Stream.of(state))
+                        .toList();
+        return fields.stream()
+                .map(field ->
+                        new Row(
+                                field.path(),
+                                columns.stream().map(column -> cell(column, field)).toList()))
+                .toList();
+    }
+
+    private String cell(State column, Field field) {
+        if (field.aspect() == Aspect.LENGTH) {
+            return "a list of " + column.length(field);
+        }
+        List<String> values = column.at(field);
+        if (values.isEmpty()) {
+            return field.aspect() == Aspect.STATUS ? "found" : "absent";
+        }
+        String text = values.size() == 1 ? values.getFirst() : values.toString();
+        text = SerialKeys.renamed(text, SerialKeys.COMMON_KEY, episode.key());
+        return text.length() > MAX_CELL ? text.substring(0, MAX_CELL) + "…" : text;
+    }
+
+    private Row answers() {
+        return new Row(
+                SerialCheck.ANSWERS,
+                Stream.concat(
+                                pair.shown().stream().map(order -> references.of(order).getFirst()),
+                                Stream.of(episode))
+                        .map(shown ->
+                                Stream.of(shown.first(), shown.second())
+                                        .map(Sent::answerText)
+                                        .collect(Collectors.joining(" and ")))
+                        .toList());
+    }
+
+    private Anomaly anomaly(Kind kind, List<Row> rows) {
+        List<Integer> operations = new ArrayList<>();
+        operations.add(episode.first().operation().index());
+        operations.add(episode.second().operation().index());
+        episode.rounds().getLast().operations().stream()
+                .filter(read -> Field.isWithin(rows.getFirst().field(), read.f()))
+                .forEach(read -> operations.add(read.index()));
+        return new Anomaly(
+                pair.name(),
+                rows.getFirst().field(),
+                kind,
+                false,
+                List.of(episode.key()),
+                episode.fault(),
+                operations,
+                pair.headings(),
+                rows);
+    }
+}

@@ -1,0 +1,235 @@
+package dev.ordeal.checker.serial;
+
+import dev.ordeal.checker.Details;
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Rule;
+import dev.ordeal.checker.UndecidedReason;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Operation;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The serial check as a description configures it. It compares what the reads show after a race, or after a fault and a retry, with what
+/// they show after the same requests one after the other. Records store it as JSON.
+///
+/// An anomaly is a violation only if the history confirms it. Otherwise the check is undecided, and a search plans the confirmation.
+///
+/// @param requests those of the load, with each step of a flow apart
+/// @param starts and `reads`: the names of the operations with `at: start` and `at: end`
+/// @param stubs the routes of outside services, whose effects count as reads
+/// @param hasSessions whether clients keep something, so that it matters which one sends a request
+/// @param hasLogins whether clients may be different users
+/// @param waits whether work may be late, because the description has no `settle`
+/// @param ignored the fields that are never compared
+/// @param accepted by the name of a pair, the fields in which it may differ
+@Internal
+public record SerialCheck(
+        List<Request> requests,
+        List<String> starts,
+        List<String> reads,
+        List<String> stubs,
+        boolean hasSessions,
+        boolean hasLogins,
+        boolean waits,
+        List<String> ignored,
+        Map<String, List<String>> accepted) {
+    public static final String NAME = "serial";
+
+    /// In the argument of a request, the one step of its flow to send, from 1.
+    public static final String ONLY_STEP = "only-step";
+
+    /// In the argument of such a step, a number that it shares with the earlier steps whose kept values it uses.
+    public static final String FLOW = "of-flow";
+
+    /// In the argument of a request, 1 for the session of the first client that sent such a request, and 2 for that of its own client.
+    public static final String AS_USER = "as-user";
+
+    /// Begins the paths of the fields of stubs.
+    public static final String OUTSIDE = "outside";
+
+    /// The field of an anomaly in the answers to the pair itself.
+    public static final String ANSWERS = "answers";
+
+    /// The key of the figures of a violation that has its [Anomaly]s.
+    public static final String ANOMALIES = "anomalies";
+
+    /// What confirms an anomaly: episodes that show it, references of each sequence, and controls.
+    public static final int CONFIRMING_EPISODES = 2;
+
+    public static final int CONFIRMING_REFERENCES = 4;
+    public static final int CONFIRMING_CONTROLS = 3;
+
+    private static final Duration LATE_WORK = Duration.ofMinutes(2);
+
+    /// Some queues hand out the job of a killed worker again after an hour.
+    private static final Duration LATE_WORK_AFTER_FAULT = Duration.ofMinutes(70);
+
+    public SerialCheck {
+        requests = List.copyOf(requests);
+        accepted = Collections.unmodifiableMap(new TreeMap<>(accepted));
+    }
+
+    /// An operation, or one step of it.
+    ///
+    /// @param step from 1; 0 if the operation has only one
+    public record Request(String operation, int step, Kind kind) {
+        public enum Kind {
+            READ,
+            CHANGE,
+            DELETE,
+            /// The description does not say whether these two change anything.
+            SQL,
+            PROGRAM
+        }
+
+        /// `buy`, or `buy#2` for a step.
+        public String name() {
+            return step == 0 ? operation : operation + "#" + step;
+        }
+
+        boolean deletes() {
+            return kind == Kind.DELETE;
+        }
+    }
+
+    /// The request that an operation of an episode sends.
+    public Request requestOf(String f, @Nullable Object argument) {
+        int step =
+                argument instanceof Map<?, ?> fields
+                                && fields.get(ONLY_STEP) instanceof Number number
+                        ? number.intValue()
+                        : 0;
+        return requests.stream()
+                .filter(request -> request.operation.equals(f) && request.step == step)
+                .findFirst()
+                .orElseGet(() -> new Request(f, step, Request.Kind.CHANGE));
+    }
+
+    public static String pairName(String one, String other) {
+        return one.compareTo(other) <= 0 ? one + " + " + other : other + " + " + one;
+    }
+
+    public static String retryName(String request) {
+        return "interrupted " + request;
+    }
+
+    /// The `f` of the operation that reads the effects at a route.
+    public static String readOfStub(String route) {
+        return Operation.OF_CHECK + OUTSIDE + "/" + route;
+    }
+
+    /// For a request whose effect no read shows.
+    public static String whyUnseen(Request request) {
+        return "no read shows an effect of %s: add an operation with  at: end  that returns what it changes, or add  without: [%s]  under serial"
+                .formatted(request.name(), request.operation());
+    }
+
+    /// How long after a race, or after a retry, the reads must still be wrong.
+    public Duration settleTime(boolean isRetry) {
+        if (!waits) {
+            return Duration.ZERO;
+        }
+        return isRetry ? LATE_WORK_AFTER_FAULT : LATE_WORK;
+    }
+
+    /// Judges a history with [exact values][History#hasStrictTypes].
+    public Finding judge(History history) {
+        return finding(new SerialHistory(this, history).results());
+    }
+
+    private static Finding finding(List<PairResult> results) {
+        List<Anomaly> anomalies =
+                results.stream()
+                        .flatMap(result -> result.anomalies().stream())
+                        .sorted(Comparator.comparing(Anomaly::kind))
+                        .toList();
+        List<Anomaly> confirmed = anomalies.stream().filter(Anomaly::isConfirmed).toList();
+        long passed = results.stream().filter(PairResult::hasPassed).count();
+        if (!confirmed.isEmpty()) {
+            return new Finding(
+                    NAME,
+                    new Verdict.Violated(confirmed.getFirst().sentence(), evidence(confirmed)),
+                    confirmed.stream()
+                            .map(anomaly -> new Rule(Rule.Kind.DATA, anomaly.kind().words()))
+                            .distinct()
+                            .toList(),
+                    details(results, Map.of(ANOMALIES, confirmed), null));
+        }
+        if (!anomalies.isEmpty()) {
+            return new Finding(
+                    NAME,
+                    new Verdict.Undecided(
+                            "this run is too small to confirm it: "
+                                    + anomalies.getFirst().sentence(),
+                            evidence(anomalies)),
+                    List.of(),
+                    details(results, Map.of(), UndecidedReason.UNCONFIRMED));
+        }
+        if (passed == 0) {
+            String why =
+                    notCompared(results).findFirst().orElse("the run has no race and no retry");
+            return new Finding(
+                    NAME,
+                    new Verdict.Undecided(NAME + " had nothing to check: " + why),
+                    List.of(),
+                    details(results, Map.of(), UndecidedReason.NOTHING_TO_CHECK));
+        }
+        return new Finding(
+                NAME,
+                new Verdict.Valid(
+                        "%s of %s pairs were compared, and ended like serial requests"
+                                .formatted(passed, results.size())),
+                List.of(),
+                details(results, Map.of(), null));
+    }
+
+    private static List<Evidence> evidence(List<Anomaly> anomalies) {
+        return anomalies.stream()
+                .map(anomaly ->
+                        new Evidence(anomaly.symptom(), anomaly.sentence(), anomaly.operations()))
+                .toList();
+    }
+
+    private static Stream<String> notCompared(List<PairResult> results) {
+        return results.stream()
+                .filter(result -> !result.hasPassed() && result.anomalies().isEmpty())
+                .map(result -> result.pair() + " was not compared: " + result.whyNotCompared())
+                .distinct();
+    }
+
+    private static Details details(
+            List<PairResult> results,
+            Map<String, Object> figures,
+            @Nullable UndecidedReason reason) {
+        List<String> noise =
+                results.stream()
+                        .flatMap(result -> result.noise().stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
+        Stream<String> aboutNoise =
+                noise.isEmpty()
+                        ? Stream.empty()
+                        : Stream.of(
+                                "fields that differ between equal serial runs were not compared: "
+                                        + String.join(", ", noise));
+        return new Details(
+                null,
+                new TreeMap<>(),
+                null,
+                List.of(),
+                Stream.concat(notCompared(results), aboutNoise).toList(),
+                figures,
+                List.of(),
+                reason);
+    }
+}

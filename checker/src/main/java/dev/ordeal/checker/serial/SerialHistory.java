@@ -1,0 +1,141 @@
+package dev.ordeal.checker.serial;
+
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.serial.KeyHistory.Actor;
+import dev.ordeal.checker.serial.KeyHistory.Sent;
+import java.io.Serializable;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The serial episodes of a history, and what they show. The check makes its verdict of this, and a search its next plans.
+public final class SerialHistory {
+    private final SerialCheck check;
+    private final List<KeyHistory> episodes;
+    private final Set<String> keys;
+    private final Map<List<Actor>, List<KeyHistory>> references;
+
+    /// What a request does when it runs alone.
+    ///
+    /// @param changedReads the names of the reads that show it
+    /// @param isLate whether the reads at the end of the run show more of it than those of its episode
+    /// @param doubt why it cannot be compared; empty if it can
+    public record Effect(List<String> changedReads, boolean isLate, String doubt)
+            implements Serializable {}
+
+    public SerialHistory(SerialCheck check, History history) {
+        this.check = check;
+        episodes = new KeyHistoryReader(check, history).read();
+        keys = episodes.stream().map(KeyHistory::key).collect(Collectors.toSet());
+        references = grouped(Set.of(Purpose.REFERENCE), KeyHistory::actors);
+    }
+
+    private <K> Map<K, List<KeyHistory>> grouped(
+            Set<Purpose> purposes, Function<KeyHistory, K> by) {
+        return episodes.stream()
+                .filter(episode -> purposes.contains(episode.purpose()))
+                .filter(episode ->
+                        episode.purpose() == Purpose.REFERENCE || episode.requests().size() >= 2)
+                .collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    public List<PairResult> results() {
+        return grouped(Set.of(Purpose.RACE, Purpose.RETRY), Pair::of).entrySet().stream()
+                .map(pair -> result(pair.getKey(), pair.getValue()))
+                .toList();
+    }
+
+    private PairResult result(Pair pair, List<KeyHistory> tested) {
+        Map<List<Actor>, List<KeyHistory>> serial = referencesOf(pair.sequences());
+        Optional<String> unusable = References.whyUnusable(serial);
+        if (unusable.isPresent()) {
+            return PairResult.notCompared(
+                    pair.name(), tested.stream().map(KeyHistory::key).toList(), unusable.get());
+        }
+        List<KeyHistory> controls =
+                episodes.stream()
+                        .filter(episode ->
+                                episode.purpose() == Purpose.CONTROL
+                                        && episode.requests().size() >= 2
+                                        && pair.hasRequestsOf(episode))
+                        .toList();
+        References learned =
+                new References(
+                        serial, reader(serial, tested), episode -> episode.rounds().getLast());
+        return new PairJudge(check, pair, learned, controls).judge(tested);
+    }
+
+    private Map<List<Actor>, List<KeyHistory>> referencesOf(List<List<Actor>> sequences) {
+        Map<List<Actor>, List<KeyHistory>> selected = new LinkedHashMap<>();
+        sequences.forEach(
+                sequence -> selected.put(sequence, references.getOrDefault(sequence, List.of())));
+        return selected;
+    }
+
+    private StateReader reader(Map<List<Actor>, List<KeyHistory>> serial, List<KeyHistory> tested) {
+        return new StateReader(
+                Stream.concat(serial.values().stream().flatMap(List::stream), tested.stream())
+                        .toList(),
+                keys,
+                check.ignored());
+    }
+
+    /// The effect of the last request of the reference with this key. The history needs the references without that request, too.
+    public Effect effectOf(String key) {
+        KeyHistory episode = withKey(key).filter(found -> !found.requests().isEmpty()).orElse(null);
+        if (episode == null) {
+            return new Effect(List.of(), false, "the run ended before it was sent");
+        }
+        List<Actor> with = episode.actors();
+        List<Actor> without = with.subList(0, with.size() - 1);
+        Map<List<Actor>, List<KeyHistory>> serial = referencesOf(List.of(without, with));
+        Optional<String> doubt = References.whyUnusable(serial).or(() -> whyNotDone(episode));
+        if (doubt.isPresent()) {
+            return new Effect(List.of(), false, doubt.get());
+        }
+        StateReader reader = reader(serial, List.of());
+        References late = new References(serial, reader, each -> each.rounds().getLast());
+        References early = new References(serial, reader, each -> each.finalRounds().getFirst());
+        Set<Field> changed = late.after(with).differences(late.after(without));
+        return new Effect(
+                changed.stream().map(Field::read).distinct().sorted().toList(),
+                changed.stream()
+                        .anyMatch(field ->
+                                !early.after(with).at(field).equals(late.after(with).at(field))),
+                changed.isEmpty() ? late.doubt().orElse("") : "");
+    }
+
+    private static Optional<String> whyNotDone(KeyHistory episode) {
+        return episode.requests().stream()
+                .filter(sent -> !sent.isDone())
+                .findFirst()
+                .map(sent ->
+                        "on a fresh key, %s gets %s: create what it needs with  at: start, or add  without: [%s]  under serial"
+                                .formatted(
+                                        sent.actor().name(),
+                                        sent.answerText(),
+                                        sent.actor().request().operation()));
+    }
+
+    /// How many requests of an episode succeeded before the first one that was refused; empty if that is not how it went.
+    public OptionalInt successesBeforeRefusal(String key) {
+        List<Sent> requests = withKey(key).map(KeyHistory::requests).orElse(List.of());
+        int done = (int) requests.stream().takeWhile(Sent::isDone).count();
+        // A rate limit is not about the key.
+        return done < requests.size()
+                        && requests.get(done).answer() != KeyHistory.Answer.NONE
+                        && requests.get(done).status() != 429
+                ? OptionalInt.of(done)
+                : OptionalInt.empty();
+    }
+
+    private Optional<KeyHistory> withKey(String key) {
+        return episodes.stream().filter(episode -> episode.key().equals(key)).findFirst();
+    }
+}

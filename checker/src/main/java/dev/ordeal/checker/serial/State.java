@@ -1,0 +1,33 @@
+package dev.ordeal.checker.serial;
+
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/// What one round of reads has shown, in a form that does not depend on the key or on the order of lists. A field that is missing, `null`
+/// or an empty list has no entry.
+///
+/// @param values sorted; a field within a list has one for each element
+record State(NavigableMap<Field, List<String>> values) {
+    List<String> at(Field field) {
+        return values.getOrDefault(field, List.of());
+    }
+
+    NavigableSet<Field> differences(State other) {
+        NavigableSet<Field> fields = new TreeSet<>(values.keySet());
+        fields.addAll(other.values.keySet());
+        fields.removeIf(field -> at(field).equals(other.at(field)));
+        return fields;
+    }
+
+    /// The number of elements of the lists at a field of [Field.Aspect#LENGTH].
+    int length(Field field) {
+        return at(field).stream().mapToInt(Integer::parseInt).sum();
+    }
+
+    /// How many values of a field repeat another one.
+    int repetitions(Field field) {
+        return at(field).size() - (int) at(field).stream().distinct().count();
+    }
+}

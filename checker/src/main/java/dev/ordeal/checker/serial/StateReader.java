@@ -1,0 +1,150 @@
+package dev.ordeal.checker.serial;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.checker.serial.Field.Aspect;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Turns the reads of some episodes into [State]s that can be compared.
+final class StateReader {
+    /// Stands for the name of a member that is an id, and for a value of which only the presence counts.
+    private static final String ID = "{id}";
+
+    private static final String ANY_VALUE = "(some value)";
+
+    private final Set<String> allKeys;
+    private final List<String> ignored;
+
+    /// The names of members that at least two episodes have. Any other name is taken for an id.
+    private final Set<String> sharedNames = new HashSet<>();
+
+    /// @param allKeys those of the whole history
+    /// @param ignored the fields that the user has excluded
+    StateReader(List<KeyHistory> episodes, Set<String> allKeys, List<String> ignored) {
+        this.allKeys = allKeys;
+        this.ignored = ignored;
+        Map<String, String> firstKeys = new HashMap<>();
+        for (KeyHistory episode : episodes) {
+            for (KeyHistory.Reads round : episode.rounds()) {
+                round.results().values().forEach(json -> addNames(json, episode.key(), firstKeys));
+            }
+        }
+    }
+
+    private void addNames(JsonNode json, String key, Map<String, String> firstKeys) {
+        json.fieldNames()
+                .forEachRemaining(name -> {
+                    String common = SerialKeys.renamed(name, key, SerialKeys.COMMON_KEY);
+                    if (!firstKeys.computeIfAbsent(common, first -> key).equals(key)) {
+                        sharedNames.add(common);
+                    }
+                });
+        json.forEach(child -> addNames(child, key, firstKeys));
+    }
+
+    State read(String key, KeyHistory.Reads round, Noise noise) {
+        Walk walk = new Walk(key, noise);
+        round.results().forEach(walk::add);
+        round.statuses()
+                .forEach((read, status) -> walk.put(new Field(read, Aspect.STATUS), status));
+        walk.values.values().forEach(Collections::sort);
+        return new State(walk.values);
+    }
+
+    private final class Walk {
+        final NavigableMap<Field, List<String>> values = new TreeMap<>();
+        private final String key;
+        private final Noise noise;
+
+        Walk(String key, Noise noise) {
+            this.key = key;
+            this.noise = noise;
+        }
+
+        /// @return what was added, as one text; empty if nothing was
+        String add(String path, JsonNode json) {
+            if (json.isNull() || isIgnored(path)) {
+                return "";
+            }
+            if (json.isObject()) {
+                return addMembers(path, json);
+            }
+            if (json.isArray()) {
+                return addElements(path, json);
+            }
+            Field field = new Field(path, Aspect.VALUE);
+            return put(field, noise.hasRandomValue(field) ? ANY_VALUE : common(text(json)));
+        }
+
+        private String addMembers(String path, JsonNode object) {
+            List<String> members = new ArrayList<>();
+            for (var member : object.properties()) {
+                String name = common(member.getKey());
+                if (sharedNames.contains(name)) {
+                    name = name.replace("~", "~0").replace("/", "~1");
+                } else {
+                    name = ID;
+                }
+                if (!SerialKeys.isOfOtherKey(member.getKey(), key, allKeys)) {
+                    String text = add(path + "/" + name, member.getValue());
+                    if (!text.isEmpty()) {
+                        members.add(name + ": " + text);
+                    }
+                }
+            }
+            Collections.sort(members);
+            return members.isEmpty() ? "" : "{" + String.join(", ", members) + "}";
+        }
+
+        private String addElements(String path, JsonNode list) {
+            List<JsonNode> own =
+                    list.valueStream()
+                            .filter(row -> !SerialKeys.isOfOtherKey(row.toString(), key, allKeys))
+                            .toList();
+            if (own.isEmpty()
+                    || put(new Field(path, Aspect.LENGTH), Integer.toString(own.size()))
+                            .isEmpty()) {
+                return "";
+            }
+            List<String> rows = new ArrayList<>();
+            for (JsonNode element : own) {
+                String row = add(path + Field.ELEMENTS, element);
+                rows.add(element.isContainerNode() ? put(new Field(path, Aspect.ROWS), row) : row);
+            }
+            Collections.sort(rows);
+            return rows.toString();
+        }
+
+        /// @return the value; empty if the field is not compared
+        String put(Field field, String value) {
+            if (noise.hides(field) || isIgnored(field.path())) {
+                return "";
+            }
+            values.computeIfAbsent(field, first -> new ArrayList<>()).add(value);
+            return value;
+        }
+
+        private String common(String text) {
+            return SerialKeys.renamed(text, key, SerialKeys.COMMON_KEY);
+        }
+    }
+
+    private boolean isIgnored(String path) {
+        return ignored.stream().anyMatch(pattern -> Field.isWithin(path, pattern));
+    }
+
+    /// 2 and 2.0 are one number.
+    private static String text(JsonNode value) {
+        if (value.isFloatingPointNumber() && Double.isFinite(value.doubleValue())) {
+            return value.decimalValue().stripTrailingZeros().toPlainString();
+        }
+        return value.toString();
+    }
+}

@@ -1,0 +1,327 @@
+package dev.ordeal.checker.serial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.UndecidedReason;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.serial.EpisodeLog.Reply;
+import dev.ordeal.checker.serial.SerialCheck.Request;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+
+/// One request that races with itself, or is retried. A test states what the read returns after none, one and two of them in turn.
+final class SerialCheckTest {
+    private final EpisodeLog log = new EpisodeLog();
+    private final List<Object> charges = new ArrayList<>();
+
+    private Request.Kind kind = Request.Kind.CHANGE;
+    private boolean waits;
+    private List<String> stubs = List.of();
+    private List<String> ignored = List.of();
+    private Map<String, List<String>> accepted = Map.of();
+    private int secondStatus = 200;
+    private int rounds = 3;
+    private IntFunction<Reply> serial = done -> count(done);
+
+    private static Reply count(long count) {
+        return new Reply(200, Map.of("count", count));
+    }
+
+    private static Reply rows(int rows) {
+        return new Reply(200, Map.of("rows", Collections.nCopies(rows, Map.of("name", "ann"))));
+    }
+
+    private void read(Reply reply) {
+        log.send("item", null, () -> reply);
+        stubs.forEach(route ->
+                log.send(
+                        SerialCheck.readOfStub(route),
+                        null,
+                        () -> new Reply(200, List.copyOf(charges))));
+    }
+
+    private void inTurn(Purpose purpose, int requests, Reply read) {
+        log.begin();
+        for (int i = 0; i < requests; i++) {
+            int status = i == 0 ? 200 : secondStatus;
+            if (status == 200) {
+                charges.add(Map.of("order", log.key));
+            }
+            log.send("add", null, () -> Reply.of(status));
+        }
+        log.end(purpose, false, () -> read(read));
+    }
+
+    private void references() {
+        for (int i = 0; i < 6; i++) {
+            inTurn(Purpose.REFERENCE, i % 3, serial.apply(i % 3));
+        }
+    }
+
+    private History history(Reply ofControl, Runnable test) {
+        references();
+        for (int i = 0; i < rounds; i++) {
+            inTurn(Purpose.CONTROL, 2, ofControl);
+            log.begin();
+            test.run();
+        }
+        references();
+        return log.history();
+    }
+
+    private Runnable race(int held, int overtaking, Reply read) {
+        return () -> {
+            log.send(
+                    "add",
+                    null,
+                    () -> {
+                        log.send("add", null, () -> Reply.of(overtaking));
+                        return Reply.of(held);
+                    });
+            log.end(Purpose.RACE, true, () -> read(read));
+        };
+    }
+
+    private Runnable retry(Reply between, int status, Reply read) {
+        return () -> {
+            log.send("add", null, () -> Reply.of(0));
+            read(between);
+            log.send("add", null, () -> Reply.of(status));
+            log.end(Purpose.RETRY, true, () -> read(read));
+        };
+    }
+
+    private SerialCheck check() {
+        return new SerialCheck(
+                List.of(new Request("add", 0, kind)),
+                List.of(),
+                List.of("item"),
+                stubs,
+                false,
+                false,
+                waits,
+                ignored,
+                accepted);
+    }
+
+    private Finding judge(Runnable test) {
+        return check().judge(history(serial.apply(2), test));
+    }
+
+    private PairResult result(Runnable test) {
+        return new SerialHistory(check(), history(serial.apply(2), test)).results().getFirst();
+    }
+
+    private static void assertNotCompared(Finding finding, String why) {
+        assertThat(finding.undecidedReason()).contains(UndecidedReason.NOTHING_TO_CHECK);
+        assertThat(finding.verdict().sentence()).contains(why);
+    }
+
+    @Test
+    void aLostUpdateIsNamedByItsPairAndField() {
+        Anomaly anomaly = result(race(200, 200, count(1))).anomalies().getFirst();
+
+        assertThat(anomaly.isConfirmed()).isTrue();
+        assertThat(anomaly.sentence())
+                .isEqualTo(
+                        "lost update: after add + add, item/count is 1, but serial requests give 2");
+        assertThat(anomaly.rows())
+                .containsExactly(new Anomaly.Row("item/count", List.of("2", "2", "1")));
+        assertThat(anomaly.acceptingLine()).isEqualTo("accept: {add + add: item/count}");
+    }
+
+    @Test
+    void aDuplicateIsNamedByItsListAndNotByWhatIsInside() {
+        serial = done -> rows(Math.min(done, 1));
+
+        Anomaly anomaly = result(race(200, 200, rows(2))).anomalies().getFirst();
+
+        assertThat(anomaly.kind()).isEqualTo(Anomaly.Kind.DUPLICATE);
+        assertThat(anomaly.rows()).map(Anomaly.Row::field).containsExactly("item/rows");
+    }
+
+    @Test
+    void valuesInTheWrongRowsAreAnAnomaly() {
+        serial =
+                done ->
+                        new Reply(
+                                200,
+                                List.of(
+                                        Map.of("id", "a", "n", (long) done),
+                                        Map.of("id", "b", "n", 0L)));
+
+        Reply swapped =
+                new Reply(200, List.of(Map.of("id", "a", "n", 0L), Map.of("id", "b", "n", 2L)));
+
+        assertThat(judge(race(200, 200, swapped)).verdict()).isInstanceOf(Verdict.Violated.class);
+    }
+
+    @Test
+    void aRequestThatFailedNeedNotCountButItsErrorIsNoted() {
+        PairResult result = result(race(500, 200, count(1)));
+
+        assertThat(result.hasPassed()).isTrue();
+        assertThat(result.notes()).singleElement().asString().contains("add got HTTP 500");
+    }
+
+    @Test
+    void twoSuccessesAreAViolationIfEachOrderRefusesOne() {
+        secondStatus = 409;
+        serial = done -> count(Math.min(done, 1));
+
+        assertThat(judge(race(200, 200, count(1))).verdict().sentence())
+                .startsWith("both accepted");
+    }
+
+    @Test
+    void twoDeletesMayBothSucceed() {
+        kind = Request.Kind.DELETE;
+        secondStatus = 404;
+        serial = done -> done == 0 ? count(0) : Reply.of(404);
+
+        assertThat(judge(race(200, 200, Reply.of(404))).verdict())
+                .isInstanceOf(Verdict.Valid.class);
+    }
+
+    @Test
+    void aReadThatFailsOnlyAfterTheRaceIsAViolation() {
+        assertThat(judge(race(200, 200, Reply.of(500))).verdict().sentence())
+                .contains("item is HTTP 500");
+    }
+
+    @Test
+    void aReadWithoutAnAnswerPassesNothing() {
+        assertNotCompared(judge(race(200, 200, Reply.of(504))), "the read item got no answer");
+    }
+
+    @Test
+    void oneEpisodeConfirmsNothing() {
+        rounds = 1;
+
+        assertThat(judge(race(200, 200, count(1))).undecidedReason())
+                .contains(UndecidedReason.UNCONFIRMED);
+    }
+
+    @Test
+    void readsBeforeLateWorkConfirmNothing() {
+        waits = true;
+
+        assertThat(judge(race(200, 200, count(1))).undecidedReason())
+                .contains(UndecidedReason.UNCONFIRMED);
+    }
+
+    @Test
+    void aPairThatFailsItsControlIsNotAccused() {
+        assertNotCompared(
+                check().judge(history(count(7), race(200, 200, count(1)))), "ignore: [item/count]");
+    }
+
+    @Test
+    void anOperationThatNoReadSeesDoesNotPass() {
+        serial = done -> count(0);
+
+        assertNotCompared(judge(race(200, 200, count(0))), "no read shows an effect of add");
+    }
+
+    @Test
+    void anIgnoredFieldShowsNoEffect() {
+        ignored = List.of("*/count");
+
+        assertNotCompared(judge(race(200, 200, count(1))), "no read shows an effect of add");
+    }
+
+    @Test
+    void aListOfRandomLengthKeepsThePairFromPassing() {
+        serial =
+                done ->
+                        new Reply(
+                                200,
+                                Map.of(
+                                        "count",
+                                        (long) done,
+                                        "log",
+                                        Collections.nCopies(charges.size(), "x")));
+
+        assertNotCompared(judge(race(200, 200, count(2))), "the length of item/log differs");
+    }
+
+    @Test
+    void aMissedHoldPassesNothing() {
+        Runnable missed =
+                () -> {
+                    log.send("add", null, () -> Reply.of(200));
+                    log.send("add", null, () -> Reply.of(200));
+                    log.end(Purpose.RACE, false, () -> read(count(2)));
+                };
+
+        assertNotCompared(judge(missed), "no fault took effect");
+    }
+
+    @Test
+    void anAcceptedFindingPassesWithANote() {
+        accepted = Map.of("add + add", List.of("item/count"));
+
+        PairResult result = result(race(200, 200, count(1)));
+
+        assertThat(result.hasPassed()).isTrue();
+        assertThat(result.notes()).containsExactly("accepted: add + add: item/count");
+    }
+
+    @Test
+    void anAcceptedFindingHidesNoOtherField() {
+        accepted = Map.of("add + add", List.of("item/count"));
+
+        Reply worse = new Reply(200, Map.of("count", 1L, "state", "broken"));
+
+        assertThat(result(race(200, 200, worse)).anomalies())
+                .map(Anomaly::field)
+                .containsExactly("item/state");
+    }
+
+    @Test
+    void whatARetryCompletesIsANote() {
+        serial = done -> count(10L * done);
+
+        PairResult result = result(retry(count(5), 200, count(10)));
+
+        assertThat(result.hasPassed()).isTrue();
+        assertThat(result.notes())
+                .containsExactly("interrupted add: it is half done until it is retried");
+    }
+
+    @Test
+    void whatStaysHalfDoneIsAViolation() {
+        serial = done -> count(10L * done);
+
+        assertThat(judge(retry(count(5), 409, count(5))).verdict().sentence())
+                .isEqualTo(
+                        "half done: after interrupted add, item/count is 5, but serial requests give 10 or 20");
+    }
+
+    @Test
+    void aRetryThatIsRefusedWithNothingDoneDoesNotPass() {
+        assertNotCompared(judge(retry(count(0), 409, count(0))), "the retry got HTTP 409");
+    }
+
+    @Test
+    void theEffectsAtAStubAreCompared() {
+        stubs = List.of("charges");
+        secondStatus = 409;
+        serial = done -> count(Math.min(done, 1));
+        Runnable chargesTwice =
+                () -> {
+                    charges.addAll(Collections.nCopies(2, Map.of("order", log.key)));
+                    retry(count(1), 409, count(1)).run();
+                };
+
+        assertThat(judge(chargesTwice).verdict().sentence())
+                .isEqualTo(
+                        "duplicate: after interrupted add, outside/charges is a list of 2, but serial requests give a list of 1");
+    }
+}
