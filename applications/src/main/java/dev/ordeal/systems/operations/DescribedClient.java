@@ -77,7 +77,10 @@ public final class DescribedClient implements ReportingClient {
         Completion completion =
                 described.isBuiltIn() && operation.f().equals(Operation.CAS)
                         ? compareAndSet(invocation)
-                        : send(Objects.requireNonNull(described.call()), invocation);
+                        : send(
+                                SerialMarks.of(operation)
+                                        .selectFrom(Objects.requireNonNull(described.call())),
+                                invocation);
         return described.isBuiltIn()
                 ? BuiltIn.answer(operation, completion, described.hasResult())
                 : completion;
@@ -155,14 +158,15 @@ public final class DescribedClient implements ReportingClient {
         }
         Operation operation = invocation.operation;
         Duration timeout = invocation.timeout;
+        SessionClient client = session.forUserOf(operation);
         Optional<String> obstacle =
-                session.prepare(operation, call, variables, timeout, invocation.notes);
+                client.prepare(operation, call, variables, timeout, invocation.notes);
         if (obstacle.isPresent()) {
             return new Completion.Failed(obstacle.get());
         }
         return call instanceof SqlCall statements
                 ? execute(statements, invocation, System.nanoTime() + timeout.toNanos())
-                : session.run(
+                : client.run(
                         operation,
                         described(operation.f()).isBuiltIn(),
                         Flow.of(call),

@@ -16,6 +16,10 @@ public record Flow(List<Step> steps) implements Call {
     /// @param keep by name; under [#RESULT], a result that no JSON pointer selects
     /// @param changes whether the request may change something
     public record Step(HttpCall call, Map<String, Keep> keep, boolean changes, Twice twice) {
+        Step once() {
+            return new Step(call, keep, changes, Twice.NEVER);
+        }
+
         boolean selectsResult() {
             return !call.reading().result().isEmpty() || keep.containsKey(RESULT);
         }

@@ -22,10 +22,20 @@ final class SessionClient {
     private int flowsWithoutValue;
 
     SessionClient(Sessions sessions, long process, HttpSession http) {
+        this(sessions, sessions.of(process), process, http);
+    }
+
+    private SessionClient(Sessions sessions, Session session, long process, HttpSession http) {
         this.sessions = sessions;
-        this.session = sessions.of(process);
+        this.session = session;
         this.process = process;
         this.http = http;
+    }
+
+    /// This client, in the session of the user whose operation it is.
+    SessionClient forUserOf(Operation operation) {
+        Session user = sessions.of(operation, session);
+        return user.equals(session) ? this : new SessionClient(sessions, user, process, http);
     }
 
     /// Logs in if the call needs that, and adds all kept values to the variables. Returns why the call cannot be sent.
@@ -83,6 +93,7 @@ final class SessionClient {
                         random(operation),
                         notes);
         Completion outcome = run.run();
+        sessions.keepForLaterSteps(operation, run.kept);
         boolean isInterrupted =
                 !(outcome instanceof Completion.Ok) && (run.hasChanged || !run.kept.isEmpty());
         if (run.hasRepeated || isInterrupted) {

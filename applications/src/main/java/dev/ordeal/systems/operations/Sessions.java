@@ -1,10 +1,13 @@
 package dev.ordeal.systems.operations;
 
+import dev.ordeal.checker.serial.SerialKeys;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.Transcript;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,8 @@ public final class Sessions {
     private final int clients;
     private final Map<Integer, Session> byClient = new ConcurrentHashMap<>();
     private final Map<String, Map<String, Object>> valuesByKey = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Object>> valuesByFlow = new ConcurrentHashMap<>();
+    private final AtomicReference<@Nullable Session> firstUser = new AtomicReference<>();
 
     /// See [dev.ordeal.nemesis.system.ClientSessions#beginRun].
     public Sessions(
@@ -51,6 +56,26 @@ public final class Sessions {
         return byClient.computeIfAbsent(Math.floorMod(process, clients), Session::new);
     }
 
+    /// The session in which a client sends an operation. Two requests of a serial episode may be those of one user.
+    Session of(Operation operation, Session own) {
+        if (SerialKeys.isKey(String.valueOf(operation.key()))) {
+            firstUser.compareAndSet(null, own);
+        }
+        return SerialMarks.of(operation).isOfFirstUser()
+                ? Objects.requireNonNullElse(firstUser.get(), own)
+                : own;
+    }
+
+    /// Remembers what a single step has kept, for the later steps of its flow.
+    void keepForLaterSteps(Operation operation, Map<String, Object> kept) {
+        SerialMarks.of(operation)
+                .flow()
+                .ifPresent(flow ->
+                        valuesByFlow
+                                .computeIfAbsent(flow, first -> new ConcurrentHashMap<>())
+                                .putAll(kept));
+    }
+
     /// The first value stays, so that a key means the same thing for the whole run.
     void keepFor(String key, Map<String, Object> kept) {
         kept.forEach(
@@ -61,6 +86,10 @@ public final class Sessions {
     void addValues(Operation operation, Variables variables) {
         setup.values.forEach(variables::put);
         valuesOf(operation.key()).forEach(variables::put);
+        SerialMarks.of(operation)
+                .flow()
+                .map(valuesByFlow::get)
+                .ifPresent(kept -> kept.forEach(variables::put));
         if (operation.argument() instanceof Map<?, ?> fields) {
             fields.forEach((field, key) ->
                     valuesOf(key)

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.plan;
 
 import dev.ordeal.checker.declared.DeclaredCheck;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
@@ -313,11 +314,13 @@ public record RunSpec(
                 .orElseGet(() -> Services.numbered(nodes, List.of()));
     }
 
-    /// The names of the user's programs and declared checks.
+    /// The names of the user's programs and declared checks, and the serial check if it is on.
     public List<String> userChecks() {
-        return Stream.concat(
+        return Stream.of(
                         checkPrograms().stream().map(CheckProgram::name),
-                        finalChecks().declared().stream().map(DeclaredCheck::name))
+                        finalChecks().declared().stream().map(DeclaredCheck::name),
+                        finalChecks().serialCheck().stream().map(serial -> SerialCheck.NAME))
+                .flatMap(names -> names)
                 .toList();
     }
 

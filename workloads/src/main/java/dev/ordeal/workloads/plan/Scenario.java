@@ -1,6 +1,8 @@
 package dev.ordeal.workloads.plan;
 
 import dev.ordeal.checker.CheckRole;
+import dev.ordeal.checker.serial.Purpose;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
@@ -114,8 +116,22 @@ public record Scenario(
     /// The checks that judge a run of this scenario.
     public List<String> checks() {
         return spec.checks().stream()
-                .filter(check -> !rules.ignoredChecks().contains(check))
+                .filter(check -> !rules.ignoredChecks().contains(check) && applies(check))
                 .toList();
+    }
+
+    /// The serial check needs its episodes. These send single steps of flows, which the other checks of operations would misread.
+    private boolean applies(String check) {
+        if (check.equals(SerialCheck.NAME) && spec.finalChecks().serial() != null) {
+            return hasSerialEpisodes();
+        }
+        return !hasSerialEpisodes() || roleOf(check) == CheckRole.NODES;
+    }
+
+    /// Whether its episodes are those of the serial check. They prove something only together.
+    public boolean hasSerialEpisodes() {
+        return !plan.episodes().isEmpty()
+                && Purpose.ofLabel(plan.episodes().getFirst().purpose()).isPresent();
     }
 
     public CheckRole roleOf(String check) {

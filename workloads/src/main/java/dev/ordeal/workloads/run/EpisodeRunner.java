@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.EpisodeRecord.Ending;
+import dev.ordeal.checker.serial.SerialKeys;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Episode;
@@ -76,9 +77,11 @@ final class EpisodeRunner {
         return earlier;
     }
 
-    /// The keys that need final reads because of the episodes.
+    /// The keys that need final reads because of the episodes. Serial episodes bring their own.
     List<String> keys() {
-        return openedKeys.stream().filter(key -> !unknownKeys.contains(key)).toList();
+        return openedKeys.stream()
+                .filter(key -> !unknownKeys.contains(key) && !SerialKeys.isKey(key))
+                .toList();
     }
 
     int sentRequests() {

@@ -192,7 +192,8 @@ public final class Runner {
         }
         recoveryTime = Patience.of(scenario).ofProgress();
         checksProgress = scenario.checks().contains(DescribedWorkload.PROGRESS_CHECK);
-        if (programs != null || !spec.finalChecks().declared().isEmpty()) {
+        if (!scenario.hasSerialEpisodes()
+                && (programs != null || !spec.finalChecks().declared().isEmpty())) {
             finalRounds =
                     new FinalRounds(
                             scenario,

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.session;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Finding;
@@ -14,6 +15,7 @@ import dev.ordeal.checker.declared.EarlierResult;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.HistoryWriter;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
@@ -36,13 +38,15 @@ import org.jspecify.annotations.Nullable;
 /// @param programsWaitSeconds and `declaredWaitSeconds`: the run's [Patience]
 /// @param waitsWhateverTheWords false in older records and for older plans, where the words of a program's violation decide
 /// @param earlier by the names of the checks; null in older records
+/// @param serial null unless the run has serial episodes
 public record UserChecks(
         List<Stored> programs,
         @Nullable List<DeclaredCheck> declared,
         long programsWaitSeconds,
         long declaredWaitSeconds,
         boolean waitsWhateverTheWords,
-        @Nullable Map<String, EarlierResult> earlier) {
+        @Nullable Map<String, EarlierResult> earlier,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialCheck serial) {
     private static final String FILE = "checks.json";
 
     /// @param mark of the name, the command and the folder
@@ -115,7 +119,8 @@ public record UserChecks(
                 patience.ofPrograms().toSeconds(),
                 patience.ofDeclared().toSeconds(),
                 !plan.rules().hasLegacyReads(),
-                earlier);
+                earlier,
+                plan.hasSerialEpisodes() ? spec.finalChecks().serial() : null);
     }
 
     void writeTo(RunDirectory directory) {
@@ -134,7 +139,8 @@ public record UserChecks(
                 programsWaitSeconds,
                 declaredWaitSeconds,
                 waitsWhateverTheWords,
-                results);
+                results,
+                serial);
     }
 
     private static Stream<UserChecks> read(RunDirectory directory) {
@@ -165,6 +171,10 @@ public record UserChecks(
 
     private Stream<Check> declaredChecks() {
         Duration patience = Duration.ofSeconds(declaredWaitSeconds);
+        if (serial != null) {
+            return Stream.of(
+                    Check.of(SerialCheck.NAME, (record, bounds) -> serial.judge(record.history())));
+        }
         return Stream.ofNullable(declared)
                 .flatMap(List::stream)
                 .map(check ->

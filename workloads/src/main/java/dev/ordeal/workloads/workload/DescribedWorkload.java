@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.serial.SerialKeys;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.OwnLoad;
@@ -100,7 +101,8 @@ public record DescribedWorkload(String name, @Nullable OwnLoad load, int keyCoun
     }
 
     private List<Operation> once(List<OwnLoad.Kind> kinds, String key) {
-        RandomGenerator random = new SplittableRandom(key.hashCode());
+        // Serial episodes are compared with each other, so their keys must begin alike.
+        RandomGenerator random = new SplittableRandom(SerialKeys.isKey(key) ? 0 : key.hashCode());
         return areCommands() && !key.equals(key(1))
                 ? List.of()
                 : kinds.stream()

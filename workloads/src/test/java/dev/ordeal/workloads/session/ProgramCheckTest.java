@@ -59,7 +59,8 @@ final class ProgramCheckTest {
                         0,
                         0,
                         true,
-                        Map.of())
+                        Map.of(),
+                        null)
                 .writeTo(run);
     }
 
