@@ -20,6 +20,7 @@ final class BriefReport {
     static final int MAX_LINES = 18;
 
     private static final int MAX_NOTES = 3;
+    private static final int MAX_FIELDS = 3;
     private static final int MAX_OTHER_KINDS = 2;
     private static final int MAX_OPERATIONS = 4;
 
@@ -29,7 +30,12 @@ final class BriefReport {
         List<Finding> violated = run.judgement().violated();
         List<String> lines = new ArrayList<>();
         lines.add("VIOLATED: " + Findings.headline(run.judgement()));
-        cause.lines().forEach(line -> lines.add("  " + line));
+        List<SerialColumns> serial = SerialColumns.allOf(run.judgement());
+        if (serial.isEmpty()) {
+            cause.lines().forEach(line -> lines.add("  " + line));
+        } else {
+            lines.addAll(serial.getFirst().lines(MAX_FIELDS));
+        }
         List<String> end = new ArrayList<>();
         others(violated).ifPresent(end::add);
         end.addAll(notes(run));

@@ -29,6 +29,7 @@ final class ReportSections {
     /// In the order of the page. Charts over time are together, at the place of the first one.
     private static final List<ReportSection> OURS =
             List.of(
+                    new Ours("serial", SerialColumns.HEADING, false, SerialColumns::page),
                     new Ours("cause", "What it took", false, ReportedRun::cause),
                     new Ours(
                             "requests",

@@ -13,6 +13,7 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
@@ -75,6 +76,8 @@ public final class TextReport {
         run.facts().ifPresent(facts -> facts.reservations().forEach(report::note));
         warnings(judgement).forEach(report::line);
         run.notes().forEach(report::note);
+        SerialColumns.allOf(judgement)
+                .forEach(columns -> report.part(SerialColumns.HEADING, columns.lines(MAX_FACTS)));
         run.cause()
                 .ifPresent(cause ->
                         report.part(
@@ -116,6 +119,12 @@ public final class TextReport {
         TextReport report = new TextReport(history);
         report.table("  ", operations.stream().map(history::operation).map(report::row).toList());
         report.table("  ", facts.stream().map(TextReport::row).toList());
+        return report.print().lines().toList();
+    }
+
+    static List<String> aligned(String indent, List<List<String>> rows) {
+        TextReport report = new TextReport(Histories.empty());
+        report.table(indent, rows);
         return report.print().lines().toList();
     }
 

@@ -1,0 +1,87 @@
+package dev.ordeal.results.report;
+
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.serial.Anomaly;
+import dev.ordeal.checker.serial.SerialCheck;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A violation of the serial check as a table: both serial results and what happened, with only the fields that differ.
+///
+/// @param caption names the pair and its fault
+/// @param rows each begins with its field
+/// @param advice how to tolerate it
+record SerialColumns(String caption, List<String> heads, List<List<String>> rows, String advice) {
+    static final String HEADING = "Compared with serial requests";
+
+    private static final int MAX_ROWS = 40;
+    private static final int MAX_TEXT_CELL = 48;
+
+    /// A verdict that was read from its file has the anomalies as maps.
+    private static final ObjectMapper JSON =
+            JsonMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS).build();
+
+    static List<SerialColumns> allOf(Judgement judgement) {
+        return judgement.violated().stream()
+                .filter(finding -> finding.check().equals(SerialCheck.NAME))
+                .flatMap(finding ->
+                        Stream.ofNullable(finding.details().figures().get(SerialCheck.ANOMALIES)))
+                .flatMap(anomalies -> Stream.of(JSON.convertValue(anomalies, Anomaly[].class)))
+                .map(SerialColumns::of)
+                .toList();
+    }
+
+    static Optional<?> page(ReportedRun run) {
+        return Optional.of(allOf(run.judgement())).filter(tables -> !tables.isEmpty());
+    }
+
+    private static SerialColumns of(Anomaly anomaly) {
+        int more = anomaly.rows().size() - MAX_ROWS;
+        return new SerialColumns(
+                "%s, with %s; seen on %s%s"
+                        .formatted(
+                                anomaly.pair(),
+                                anomaly.fault(),
+                                Descriptions.plural(anomaly.keys().size(), "key"),
+                                more > 0
+                                        ? "; verdict.json has "
+                                                + Descriptions.plural(more, "more field")
+                                        : ""),
+                prepend("", anomaly.headings()),
+                anomaly.rows().stream()
+                        .limit(MAX_ROWS)
+                        .map(row -> prepend(row.field(), row.cells()))
+                        .toList(),
+                "To tolerate it, add under serial:  " + anomaly.acceptingLine());
+    }
+
+    private static List<String> prepend(String first, List<String> cells) {
+        return Stream.concat(Stream.of(first), cells.stream()).toList();
+    }
+
+    /// For a terminal, with at most so many fields.
+    List<String> lines(int maxRows) {
+        List<List<String>> table = new ArrayList<>(List.of(heads));
+        for (List<String> row : PageData.first(rows, maxRows)) {
+            table.add(
+                    prepend(
+                            row.getFirst(),
+                            row.stream()
+                                    .skip(1)
+                                    .map(cell -> Descriptions.cut(cell, MAX_TEXT_CELL))
+                                    .toList()));
+        }
+        List<String> lines = new ArrayList<>(List.of("  " + caption));
+        lines.addAll(TextReport.aligned("    ", table));
+        if (rows.size() > maxRows) {
+            lines.add("    and " + Descriptions.plural(rows.size() - maxRows, "more field"));
+        }
+        lines.add("  " + advice);
+        return lines;
+    }
+}

@@ -1,0 +1,3 @@
+(body, data, { el, table }) => {
+  for (const finding of data) body.append(table(finding.caption, finding.heads, finding.rows), el("p", {}, finding.advice));
+}
