@@ -51,6 +51,12 @@ final class Candidates implements AutoCloseable {
         this.goOn = goOn;
     }
 
+    /// Counts a run that was made elsewhere, and did not show the bug.
+    void countPassed(Scenario scenario) {
+        runs++;
+        passed.add(scenario);
+    }
+
     int runs() {
         return runs;
     }

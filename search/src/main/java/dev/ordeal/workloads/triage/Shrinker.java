@@ -14,6 +14,7 @@ import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.execute.SimulatedExecutor;
 import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Disturbance;
+import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunPlan;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -107,11 +108,15 @@ final class Shrinker {
     }
 
     void shrink() {
+        if (!best.plan().episodes().isEmpty()) {
+            shrinkEpisodes();
+            return;
+        }
         if (!isSimulated) {
             // Each run of real programs takes seconds. So the steps come first that make all later
             // runs short, or that decide the id of the bug.
             if (best.isApplicationTry()) {
-                isolateEpisode();
+                isolateFault();
             }
             endAtEvidence();
             take(Endings.ofLastRound(best));
@@ -123,6 +128,49 @@ final class Shrinker {
         if (singleOutMessages()) {
             leaveOutAll();
         }
+    }
+
+    /// An episode aims its fault at an event, so it needs neither other seeds nor other times.
+    private void shrinkEpisodes() {
+        take(
+                SuspectEpisodes.alone(
+                        best, SuspectEpisodes.of(result().violation(), outcome.history())));
+        if (best.plan().episodes().size() > 1) {
+            Scenario all = best;
+            DeltaDebugging.<Episode>minimize(
+                    all.plan().episodes(),
+                    lists ->
+                            lists.getFirst().isEmpty()
+                                    ? OptionalInt.empty()
+                                    : take(lists.stream().map(all::withEpisodes).toList()));
+        }
+        leaveOut(best.strikes(), Scenario::withStrikes);
+        milderFaults();
+        knowsFaults |= !candidates.over();
+        for (int place = 0; place < best.plan().episodes().size(); place++) {
+            int at = place;
+            Episode episode = best.plan().episodes().get(at);
+            leaveOut(
+                    Stream.of(episode.before(), episode.during(), episode.after())
+                            .flatMap(List::stream)
+                            .toList(),
+                    (scenario, kept) -> keepingRequests(scenario, at, kept));
+        }
+        durations();
+    }
+
+    /// The probe and the reads stay: without them, the runs of a fixed program would get no verdict.
+    private static Scenario keepingRequests(Scenario plan, int place, List<Episode.Request> kept) {
+        UnaryOperator<List<Episode.Request>> filter =
+                requests -> requests.stream().filter(kept::contains).toList();
+        List<Episode> episodes = new ArrayList<>(plan.plan().episodes());
+        Episode episode = episodes.get(place);
+        episodes.set(
+                place,
+                episode.withBefore(filter.apply(episode.before()))
+                        .withDuring(filter.apply(episode.during()))
+                        .withAfter(filter.apply(episode.after())));
+        return plan.withEpisodes(episodes);
     }
 
     private void leaveOutAll() {
@@ -175,8 +223,8 @@ final class Shrinker {
         take(Stream.of(best.withStrikes(outcome.strikes())));
     }
 
-    /// Looks for the one fault episode of an application that shows the bug: where the evidence is, or else by bisection.
-    private void isolateEpisode() {
+    /// Looks for the one fault in the bursts of an application that shows the bug: where the evidence is, or else by bisection.
+    private void isolateFault() {
         History history = outcome.history();
         long loadNanos = Features.phaseNanos(history, RunPhase.LOAD);
         LongStream invocations =
@@ -211,7 +259,7 @@ final class Shrinker {
         do {
             List<Scenario> milder = new MilderFaults(best, tolerated).variants().toList();
             variants =
-                    IntStream.rangeClosed(0, MILDER_SEEDS)
+                    IntStream.rangeClosed(0, best.plan().episodes().isEmpty() ? MILDER_SEEDS : 0)
                             .boxed()
                             .flatMap(more ->
                                     milder.stream()
@@ -446,10 +494,20 @@ final class Shrinker {
                         .mapToObj(fewer -> best.withClients(fewer)));
     }
 
+    private boolean endsWithRequests(Strike strike) {
+        return best.plan().episodes().stream()
+                .map(Episode::disruption)
+                .anyMatch(fault ->
+                        fault != null && fault.endsWithRequests() && fault.strike().equals(strike));
+    }
+
     private void durations() {
         for (int place = 0; place < best.strikes().size(); place++) {
             int at = place;
             List<Strike> strikes = best.strikes();
+            if (endsWithRequests(strikes.get(at))) {
+                continue;
+            }
             long duration = strikes.get(at).durationNanos();
             take(
                     LongStream.of(MILLI, duration / 8, duration / 4, duration / 2)

@@ -38,6 +38,6 @@ public record Shrunk(Violation violation, Outcome outcome, int runs, End end, bo
 
     /// The number of operations of the load, without demands and final reads.
     public int operations() {
-        return scenario().plan().arrivals().size();
+        return scenario().plan().operationCount();
     }
 }

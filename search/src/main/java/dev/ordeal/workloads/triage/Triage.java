@@ -18,7 +18,9 @@ import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
@@ -66,6 +68,7 @@ public final class Triage {
     private int maxRuns;
     private Duration shrinkingTime = Duration.ZERO;
     private Duration explainingTime = Duration.ZERO;
+    private List<Integer> suspects = List.of();
     private IntPredicate mayHaveNodes = nodes -> true;
     private Function<Violation, Optional<Signature>> known = violation -> Optional.empty();
     private Listener listener = new Listener() {};
@@ -92,6 +95,12 @@ public final class Triage {
     /// Shrinks the cluster only to these sizes.
     public Triage withNodeCounts(List<Integer> counts) {
         mayHaveNodes = counts::contains;
+        return this;
+    }
+
+    /// Begins to shrink with each of these [episodes][SuspectEpisodes] alone. If one shows the bug, the whole plan does not run again.
+    public Triage suspecting(List<Integer> episodes) {
+        suspects = episodes;
         return this;
     }
 
@@ -240,6 +249,18 @@ public final class Triage {
     private Optional<Shrunk> shrink(
             Scenario plan, @Nullable BugId bug, int threads, Cancellation deadline) {
         Executor executor = Executor.of(plan, deadline);
+        List<Scenario> passed = new ArrayList<>();
+        for (Scenario excerpt : SuspectEpisodes.alone(plan, bug == null ? List.of() : suspects)) {
+            listener.progress(passed.size(), plan);
+            Outcome outcome =
+                    Try.of(excerpt.checkingOnly(Objects.requireNonNull(bug).check()), executor)
+                            .outcome();
+            Violation found = Violation.of(bug, excerpt, outcome.judgement()).orElse(null);
+            if (found != null && outcome.cut() == null) {
+                return Optional.of(shrink(found, outcome, passed, threads, deadline));
+            }
+            passed.add(excerpt);
+        }
         Outcome first = Try.of(plan, executor).outcome();
         if (first.wasCutBy(Outcome.Cause.CANCELLED)) {
             throw new CancellationException("time ran out during the first run");
@@ -247,15 +268,22 @@ public final class Triage {
         if (first.cut() != null) {
             throw new ClusterException(first.cut().reason());
         }
-        Violation found =
-                Optional.ofNullable(bug)
-                        .or(() -> BugId.first(plan, first.judgement()))
-                        .flatMap(wanted -> Violation.of(wanted, plan, first.judgement()))
-                        .orElse(null);
-        if (found == null) {
-            return Optional.empty();
-        }
+        return Optional.ofNullable(bug)
+                .or(() -> BugId.first(plan, first.judgement()))
+                .flatMap(wanted -> Violation.of(wanted, plan, first.judgement()))
+                .map(found -> shrink(found, first, passed, threads, deadline));
+    }
+
+    /// @param passed the plans that have run without showing the bug
+    private Shrunk shrink(
+            Violation found,
+            Outcome first,
+            List<Scenario> passed,
+            int threads,
+            Cancellation deadline) {
+        Executor executor = Executor.of(found.plan(), deadline);
         try (Candidates candidates = new Candidates(executor, found.bug(), maxRuns, threads)) {
+            passed.forEach(candidates::countPassed);
             Shrinker shrinker = new Shrinker(found, first, candidates, mayHaveNodes);
             candidates.watch(() -> {
                 Shrunk soFar = shrinker.result();
@@ -267,7 +295,7 @@ public final class Triage {
                 return !deadline.isCancelled() && !isRecognized;
             });
             shrinker.shrink();
-            return Optional.of(shrinker.result());
+            return shrinker.result();
         }
     }
 
@@ -282,15 +310,18 @@ public final class Triage {
     }
 
     private Optional<Inevitability> explain(Shrunk shrunk) throws InterruptedException {
-        return explainingTime.isZero()
-                        || shrunk.scenario().timing() == null
-                        || interrupt.isCancelled()
+        return explainingTime.isZero() || !canBranch(shrunk) || interrupt.isCancelled()
                 ? Optional.empty()
                 : new Branching(shrunk, interrupt.orAfter(explainingTime)).find();
     }
 
+    /// The moment of a plan with episodes is that of their fault, which needs no runs to find.
+    private static boolean canBranch(Shrunk shrunk) {
+        return shrunk.scenario().timing() != null && shrunk.scenario().plan().episodes().isEmpty();
+    }
+
     private String whyNotExplained(Shrunk shrunk) {
-        if (explainingTime.isZero() || shrunk.scenario().timing() == null) {
+        if (explainingTime.isZero() || !canBranch(shrunk)) {
             return TriageNotes.NONE.whyNotBranched();
         }
         return interrupt.isCancelled()

@@ -18,6 +18,7 @@ public final class NodeNames {
     public static void rename(ObjectNode plan, Map<String, String> names) {
         renamed(plan.path("strikes"), "", names);
         renamed(plan.path("deliveries"), "", names);
+        plan.path("episodes").forEach(episode -> renamed(episode.path("disruption"), "", names));
     }
 
     public static Strike renamed(Strike strike, Map<String, String> names) {

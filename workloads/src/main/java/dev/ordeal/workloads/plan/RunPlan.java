@@ -246,6 +246,16 @@ public record RunPlan(
         return allStrikes().stream().anyMatch(strike -> strike.fault().needs().contains(control));
     }
 
+    /// The number of operations of the load, without demands, final reads, and the probes and reads of episodes.
+    public int operationCount() {
+        return arrivals.size()
+                + episodes.stream()
+                        .mapToInt(episode ->
+                                episode.withRecovery(null).requests().size()
+                                        - episode.reads().size())
+                        .sum();
+    }
+
     /// The timed strikes, and those of the episodes.
     List<Strike> allStrikes() {
         return Stream.concat(

@@ -39,8 +39,8 @@ final class NightTriage {
     private static final int REPETITIONS = 2;
 
     private static final Comparator<Scenario> BY_SIZE =
-            Comparator.<Scenario>comparingInt(plan -> plan.plan().strikes().size())
-                    .thenComparingInt(plan -> plan.plan().arrivals().size());
+            Comparator.<Scenario>comparingInt(plan -> plan.strikes().size())
+                    .thenComparingInt(plan -> plan.plan().operationCount());
 
     private final Violations violations;
     private final Path results;

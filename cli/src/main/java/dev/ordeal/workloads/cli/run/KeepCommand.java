@@ -91,7 +91,7 @@ public final class KeepCommand extends OrdealCommand {
         out().printf("kept in %s: %s%n", file, bug.title());
         RunOrigin.descriptionOf(finding.plan().spec())
                 .ifPresent(description -> out().println("it tests " + description));
-        int operations = finding.plan().plan().arrivals().size();
+        int operations = finding.plan().plan().operationCount();
         if (operations > MANY_OPERATIONS) {
             out().printf(
                             "it has %s operations; for a smaller file, first run: %s%n",

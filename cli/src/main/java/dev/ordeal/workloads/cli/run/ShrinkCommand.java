@@ -228,7 +228,7 @@ public final class ShrinkCommand extends OrdealCommand {
                 "%,d runs: %s strikes, %,d operations, %s nodes",
                 runs,
                 smallest.strikes().size(),
-                smallest.plan().arrivals().size(),
+                smallest.plan().operationCount(),
                 smallest.spec().nodes());
     }
 

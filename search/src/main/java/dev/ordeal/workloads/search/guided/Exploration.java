@@ -267,7 +267,11 @@ public final class Exploration {
         listener.note(
                 "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
                         .formatted(nextIndex, cpuSeconds, what));
-        Triaged found = triage(time).run(plan, suspect).orElse(null);
+        Triaged found =
+                triage(time)
+                        .suspecting(result.suspectEpisodes().getOrDefault(suspect, List.of()))
+                        .run(plan, suspect)
+                        .orElse(null);
         if (found == null) {
             return Novelty.UNCONFIRMED;
         }

@@ -10,10 +10,13 @@ import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.triage.BugId;
+import dev.ordeal.workloads.triage.SuspectEpisodes;
+import dev.ordeal.workloads.triage.Violation;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// What a worker sends back for a try of the guided search.
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 record TryResult(
         Observation observation,
         List<BugId> bugs,
+        Map<BugId, List<Integer>> suspectEpisodes,
         List<String> maskingChecks,
         Map<String, String> warnings,
         Outcome.@Nullable Cause cut,
@@ -39,11 +43,22 @@ record TryResult(
         Try done = Try.of(plan, executor);
         Outcome outcome = done.outcome();
         Observation seen = Observation.of(done);
+        List<BugId> bugs = BugId.allIn(plan, outcome.judgement());
         return new TryResult(
                 outcome.wasCutBy(Outcome.Cause.UNANSWERED) && mayBeTooSlow(plan)
                         ? seen.excused(Observation.TOO_SLOW)
                         : seen,
-                BugId.allIn(plan, outcome.judgement()),
+                bugs,
+                bugs.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        bug -> bug,
+                                        bug ->
+                                                SuspectEpisodes.of(
+                                                        new Violation(
+                                                                bug, plan, outcome.judgement()),
+                                                        outcome.history()),
+                                        (first, same) -> first)),
                 maskingChecks(plan, outcome),
                 warnings(outcome),
                 outcome.cut() == null ? null : outcome.cut().cause(),
