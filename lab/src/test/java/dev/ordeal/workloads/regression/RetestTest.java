@@ -212,15 +212,16 @@ final class RetestTest {
                         new Cancellation());
         Stream.of(valid, valid, untested, untested, untested, untested)
                 .forEach(outcome -> tally.count(new Try(plan(), outcome)));
-        assertThat(tally.result(false).sentence())
+        assertThat(tally.result(RetestPlans.Extent.UNSTATED, false).sentence())
                 .isEqualTo(
                         "UNDECIDED: could not tell: only 2 of 6 tries tested the check \"commit\", but a verdict needs 3: no rows");
 
         tally.count(new Try(plan(), valid));
-        assertThat(tally.result(false).sentence())
+        assertThat(tally.result(RetestPlans.Extent.UNSTATED, false).sentence())
                 .isEqualTo(
                         "VALID: not found again in 7 tries, of which 3 tested the check \"commit\"");
-        assertThat(tally.result(true).answer()).isEqualTo(Retest.Answer.COULD_NOT_TELL);
+        assertThat(tally.result(RetestPlans.Extent.UNSTATED, true).answer())
+                .isEqualTo(Retest.Answer.COULD_NOT_TELL);
     }
 
     @Test

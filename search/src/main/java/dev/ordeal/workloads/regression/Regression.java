@@ -2,6 +2,7 @@ package dev.ordeal.workloads.regression;
 
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.nemesis.system.LogRules;
@@ -9,6 +10,7 @@ import dev.ordeal.results.record.LegacyText;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.StoredFindings;
 import dev.ordeal.workloads.triage.BugId;
@@ -85,6 +87,14 @@ public record Regression(
                         .filter(symptom -> MaskedRegression.matches(expected.symptom(), symptom))
                         .findFirst()
                         .map(expected::withSymptom);
+    }
+
+    /// Whether a try has tested the check that found the bug, or all checks if none is expected.
+    boolean isTestedBy(Try run) {
+        return expected == null
+                ? run.outcome().cut() == null
+                        && !(run.outcome().verdict() instanceof Verdict.Undecided)
+                : run.hasTested(expected.check());
     }
 
     public Regression expecting(BugId bug) {

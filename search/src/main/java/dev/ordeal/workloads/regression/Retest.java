@@ -27,8 +27,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Tells whether the bug of a finding is still there. It replays the plan, and searches its [Variants] unless that shows the bug. It prints
-/// nothing.
+/// Tells whether the bug of a finding is still there. It replays the plan, and runs [variants][RetestPlans] of it unless that shows the
+/// bug. It prints nothing.
 public final class Retest {
     public static final int DEFAULT_TRIES = 200;
     public static final int DEFAULT_REAL_TRIES = 10;
@@ -105,13 +105,14 @@ public final class Retest {
         long defaultTries =
                 Executor.of(plan).isDeterministic() ? DEFAULT_TRIES : DEFAULT_REAL_TRIES;
         long tries = Objects.requireNonNullElse(maxTries, defaultTries);
-        long minTries = Math.min(tries, defaultTries / 4);
+        RetestPlans plans = RetestPlans.of(regression, seed, tries);
+        long minTries = Math.min(tries, plans.isFinite() ? 2 : defaultTries / 4);
         RetestTally tally = new RetestTally(regression, minTries);
-        RetestPlans plans = new RetestPlans(regression, seed);
+
         AtomicReference<@Nullable Tried> firstOther = new AtomicReference<>();
         Search.Listener<Tried> listener =
                 tried -> {
-                    plans.learn(tried.run.outcome().history());
+                    plans.learn(tried.run);
                     tally.count(tried.run);
                     Optional<BugId> bug = regression.expectedIn(tried.run.outcome().judgement());
                     if (bug.isPresent()) {
@@ -123,10 +124,11 @@ public final class Retest {
                     progress.accept("tries: " + tally.tries());
                     return !tally.isStillThere() && !tally.isHopeless();
                 };
+        long triesForVerdict = plans.isFinite() ? tries : minTries;
         if (tally.missingCheck().isEmpty() && !cancellation.isCancelled()) {
             new Search(plan.spec().cluster(), cancellation)
                     .within(budget)
-                    .atLeast(overrunsForVerdict ? minTries : 1)
+                    .atLeast(overrunsForVerdict ? triesForVerdict : 1)
                     .atMost(tries)
                     .run(plans, this::tryPlan, listener);
         }
@@ -136,7 +138,7 @@ public final class Retest {
                     BugId.first(other.run.plan(), other.run.outcome().judgement()).orElseThrow();
             tally.addViolation(bug, confirm(other, bug).orElse(null));
         }
-        return tally.result(cancellation.isCancelled());
+        return tally.result(plans.extent(), cancellation.isCancelled());
     }
 
     private Tried tryPlan(Scenario plan, Executor executor) {

@@ -1,58 +1,44 @@
 package dev.ordeal.workloads.regression;
 
-import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.NemesisEvent.PhaseEntered;
-import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.PlanSource;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import dev.ordeal.workloads.search.Try;
+import java.util.Optional;
 
-/// The plans of a retest: first the stored one, and once its run has shown who leads today, its variants.
-final class RetestPlans implements PlanSource {
-    private final Scenario stored;
-    private final Roles recordedRoles;
-    private final long seed;
-    private volatile @Nullable Variants variants;
+/// The plans of a retest: first the stored one, and once its run has shown what the program does today, variants of it.
+interface RetestPlans extends PlanSource {
+    /// What the variants have covered.
+    ///
+    /// @param words completes "not found again in N tries"; may be empty
+    /// @param shortfall why they prove too little, whatever the number of tries
+    record Extent(String words, Optional<String> shortfall) {
+        static final Extent UNSTATED = new Extent("", Optional.empty());
+    }
 
-    RetestPlans(Regression regression, long seed) {
+    /// Chooses the kind of variants for a finding.
+    static RetestPlans of(Regression regression, long seed, long maxTries) {
         Scenario plan = regression.plan().withDescribedDate();
         // A shrunk plan has too few demands and final reads to show that a correct system is valid.
-        this.stored =
+        Scenario stored =
                 plan.with(
                         plan.plan()
                                 .withMoreDemands(plan.spec().workload())
                                 .withAllFinalReads(plan.spec()));
-        this.recordedRoles = regression.roles();
-        this.seed = seed;
+        boolean isOneEpisode =
+                stored.plan().episodes().size() == 1
+                        && stored.plan().arrivals().isEmpty()
+                        && stored.plan().strikes().isEmpty()
+                        && stored.spec().cluster().isVirtual();
+        return isOneEpisode
+                ? new EpisodeTries(stored, regression::isTestedBy, seed, maxTries)
+                : new WholeTries(stored, regression.roles(), seed);
     }
 
-    /// Takes the history of each try, in order.
-    void learn(History history) {
-        if (variants == null) {
-            long loadStartNanos =
-                    history.nemesis(PhaseEntered.class)
-                            .filter(entered -> entered.phase() == RunPhase.LOAD)
-                            .mapToLong(PhaseEntered::timeNanos)
-                            .findFirst()
-                            .orElse(0);
-            variants =
-                    new Variants(
-                            stored,
-                            recordedRoles,
-                            Roles.in(history, stored.spec().services()),
-                            loadStartNanos,
-                            seed);
-        }
-    }
+    /// Takes each try, in order.
+    void learn(Try run);
 
-    @Override
-    public long size() {
-        return variants == null ? 1 : Long.MAX_VALUE;
-    }
+    /// Whether it has a limited list of variants, which a verdict needs instead of a number of tries.
+    boolean isFinite();
 
-    @Override
-    public Scenario plan(long index) {
-        return index == 0 ? stored : Objects.requireNonNull(variants).plan(index - 1);
-    }
+    Extent extent();
 }

@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.regression;
 
 import dev.ordeal.checker.Judgement;
-import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Systems;
@@ -68,11 +67,7 @@ final class RetestTally {
         } else {
             whyNotValid = judgement.verdict().sentence();
         }
-        BugId bug = regression.expected();
-        if (bug == null
-                ? run.outcome().cut() == null
-                        && !(run.outcome().verdict() instanceof Verdict.Undecided)
-                : run.hasTested(bug.check())) {
+        if (regression.isTestedBy(run)) {
             tested++;
         }
         injectedFaults.addAll(Regression.faultsIn(run.outcome().history()));
@@ -111,7 +106,8 @@ final class RetestTally {
                 .filter(check -> !regression.plan().checks().contains(check));
     }
 
-    Retest.Result result(boolean wasInterrupted) {
+    Retest.Result result(RetestPlans.Extent extent, boolean wasInterrupted) {
+        Optional<String> notExercised = whatWasNotExercised().or(extent::shortfall);
         Conclusion conclusion =
                 new Tally()
                         .count(ExitCode.VALID, tested)
@@ -119,7 +115,7 @@ final class RetestTally {
                         .note(Conclusion.VIOLATION, expected != null || other != null)
                         .note(Conclusion.INTERRUPTED, wasInterrupted)
                         .note(Conclusion.DOUBT, doubt().isPresent())
-                        .note(Conclusion.NOT_EXERCISED, whatWasNotExercised().isPresent())
+                        .note(Conclusion.NOT_EXERCISED, notExercised.isPresent())
                         .conclusion(needed);
         return switch (conclusion) {
             case VIOLATION -> violated();
@@ -138,7 +134,7 @@ final class RetestTally {
                                             checkInWords(),
                                             needed.minDecided(),
                                             whyNotValid));
-            case NOT_EXERCISED -> undecided(whatWasNotExercised().orElseThrow());
+            case NOT_EXERCISED -> undecided(notExercised.orElseThrow());
             case VALID ->
                     new Retest.Result(
                             Answer.NOT_FOUND,
@@ -148,7 +144,8 @@ final class RetestTally {
                                     + (tested == tries
                                             ? ""
                                             : ", of which %s tested %s"
-                                                    .formatted(tested, checkInWords())),
+                                                    .formatted(tested, checkInWords()))
+                                    + extent.words(),
                             Optional.empty());
         };
     }

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.workloads.plan.Arrival;
+import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.NodeNames;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -84,6 +85,12 @@ final class Variants implements PlanSource {
         } else if (variant.timing() != null) {
             variant = variant.withTiming(variant.timing().branched(loadStartNanos, rng.seed()));
         }
+        if (!variant.plan().episodes().isEmpty()) {
+            return variant.withEpisodes(
+                    variant.plan().episodes().stream()
+                            .map(episode -> stretched(episode, rng))
+                            .toList());
+        }
         if (rng.percent(RETARGET_PERCENT)) {
             variant =
                     variant.withStrikes(
@@ -102,6 +109,11 @@ final class Variants implements PlanSource {
             return thinned(variant, rng);
         }
         return rng.percent(LOAD_PERCENT) ? loaded(variant, rng) : variant;
+    }
+
+    /// The finding, with the leader of the replay in the place of its own.
+    Scenario withTodaysRoles() {
+        return moved(recorded.movedTo(replayed, services, 0));
     }
 
     /// Moves the strikes and the operations of each node to another one.
@@ -194,10 +206,37 @@ final class Variants implements PlanSource {
                         .toList());
     }
 
-    /// Mostly longer, because shrinking has left no slack. Clients wait longer, too.
+    /// Mostly longer, because shrinking has left no slack.
+    private static double drawStretch(Rng rng) {
+        return (rng.percent(85) ? rng.logBetween(100, 300) : rng.logBetween(40, 700)) / 100.0;
+    }
+
+    /// The same episode with another length of its fault, and other random choices.
+    static Episode stretched(Episode episode, Rng rng) {
+        double factor = drawStretch(rng);
+        return episode.changingStrike(strike ->
+                        new Strike(
+                                strike.id(),
+                                strike.atNanos(),
+                                (long) Math.ceil(factor * strike.durationNanos()),
+                                strike.fault(),
+                                rng.seed(),
+                                strike.course(),
+                                strike.moment(),
+                                strike.trigger()))
+                .withDuring(
+                        episode.during().stream()
+                                .map(request ->
+                                        new Episode.Request(
+                                                request.client(),
+                                                request.operation(),
+                                                (long) (factor * request.delayNanos())))
+                                .toList());
+    }
+
+    /// Clients wait longer, too.
     private Scenario stretched(Scenario variant, Rng rng) {
-        double factor =
-                (rng.percent(85) ? rng.logBetween(100, 300) : rng.logBetween(40, 700)) / 100.0;
+        double factor = drawStretch(rng);
         Scenario warped =
                 new TimeWarp(
                                 variant,

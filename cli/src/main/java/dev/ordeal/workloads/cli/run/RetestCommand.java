@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         name = "retest",
         description = {
             "Tests whether a bug that was found earlier is still there.",
-            "It replays the plan. A changed program runs differently, so if the violation does not recur, it tries variants of the plan: other nodes in the same roles, different timing, and more load."
+            "It replays the plan. A changed program runs differently, so if the violation does not recur, it tries variants of the plan: faults at the calls that the program makes today, faults that outlast its timers, other nodes in the same roles, and more load."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

@@ -6,27 +6,20 @@ import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.EpisodeRecord.Ending;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.nemesis.client.Operation;
-import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
-import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Episode.Disruption;
 import dev.ordeal.workloads.plan.Episode.Recovery;
 import dev.ordeal.workloads.plan.Episode.Request;
-import dev.ordeal.workloads.plan.FreshKeys;
 import dev.ordeal.workloads.plan.PlanJson;
-import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
-import dev.ordeal.workloads.sim.Simulation;
-import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,26 +52,7 @@ final class EpisodeRunIT {
 
     private History replay(int exitCode, String bug, Episode... episodes) throws IOException {
         DescribedService service = Lists.in(directory, bug);
-        RunSpec spec =
-                new RunSpec(
-                        new DescribedWorkload(OwnLoad.OPERATIONS, null, 1),
-                        directory.resolve("ordeal.yaml").toString(),
-                        List.of(),
-                        Duration.ofSeconds(1),
-                        1,
-                        3,
-                        2,
-                        1,
-                        1,
-                        Duration.ofSeconds(10),
-                        RunSpec.ClusterKind.VIRTUAL,
-                        null,
-                        true,
-                        false);
-        Scenario plan =
-                Scenario.of(spec, Simulation.calm(spec))
-                        .withTiming(Timing.CALM.forApplication(0))
-                        .withEpisodes(FreshKeys.of(spec.workload(), List.of(episodes)));
+        Scenario plan = Lists.plan(directory, List.of(episodes));
         assertThat(PlanJson.read(PlanJson.write(plan))).isEqualTo(plan);
         Files.writeString(directory.resolve("plan.json"), PlanJson.write(plan));
         printed = service.ordeal(exitCode, "replay DIR/plan.json --results DIR/results");

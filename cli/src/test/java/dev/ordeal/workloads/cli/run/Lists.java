@@ -1,7 +1,17 @@
 package dev.ordeal.workloads.cli.run;
 
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.Episode;
+import dev.ordeal.workloads.plan.FreshKeys;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.sim.Simulation;
+import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 
 /// The application `lists.py`, with one of its bugs.
 final class Lists {
@@ -27,5 +37,28 @@ final class Lists {
                 """
                         .replace("BUG", bug));
         return service;
+    }
+
+    /// A plan with these episodes, on fresh keys.
+    static Scenario plan(Path directory, List<Episode> episodes) {
+        RunSpec spec =
+                new RunSpec(
+                        new DescribedWorkload(OwnLoad.OPERATIONS, null, 1),
+                        directory.resolve("ordeal.yaml").toString(),
+                        List.of(),
+                        Duration.ofSeconds(1),
+                        1,
+                        3,
+                        2,
+                        1,
+                        1,
+                        Duration.ofSeconds(10),
+                        RunSpec.ClusterKind.VIRTUAL,
+                        null,
+                        true,
+                        false);
+        return Scenario.of(spec, Simulation.calm(spec))
+                .withTiming(Timing.CALM.forApplication(0))
+                .withEpisodes(FreshKeys.of(spec.workload(), episodes));
     }
 }
