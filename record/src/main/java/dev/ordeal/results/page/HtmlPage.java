@@ -41,6 +41,7 @@ public final class HtmlPage {
         List<String> all = new ArrayList<>();
         all.add(own(CHARTS + "dist/uPlot.iife.min.js").strip());
         all.add(own("blocks.js"));
+        all.add(own("finding.js"));
         all.addAll(scripts);
         Map<String, String> filled = new HashMap<>(parts);
         filled.put("STYLE", own(CHARTS + "dist/uPlot.min.css") + own("page.css"));

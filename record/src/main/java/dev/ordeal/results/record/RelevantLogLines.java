@@ -32,10 +32,20 @@ public final class RelevantLogLines {
     /// The lines in the order of their times; empty if none is about these operations.
     ///
     /// @param lateNanos how long after its printing a line may have got its time
+    /// @param hasRoles false for an application, whose services use words such as "following" in their ordinary sense
     public static List<RecordedLogs.Line> of(
-            RecordedLogs logs, History history, List<Integer> indexes, long lateNanos) {
+            RecordedLogs logs,
+            History history,
+            List<Integer> indexes,
+            long lateNanos,
+            boolean hasRoles) {
+        // The read of a check comes long after the damage.
         List<Operation> operations =
-                indexes.reversed().stream().limit(MAX_OPERATIONS).map(history::operation).toList();
+                indexes.reversed().stream()
+                        .map(history::operation)
+                        .filter(operation -> !operation.f().startsWith(Operation.OF_CHECK))
+                        .limit(MAX_OPERATIONS)
+                        .toList();
         if (operations.isEmpty()) {
             return List.of();
         }
@@ -50,8 +60,17 @@ public final class RelevantLogLines {
         List<RecordedLogs.Line> meanwhile =
                 lines.stream().filter(line -> line.atNanos() >= moments.first()).toList();
 
-        Set<RecordedLogs.Line> chosen = new HashSet<>(lastRoles(lines));
+        Set<RecordedLogs.Line> chosen = new HashSet<>(hasRoles ? lastRoles(lines) : List.of());
         chosen.addAll(first(lines.reversed(), line -> line.undone().isPresent()));
+        chosen.addAll(about(meanwhile, operations));
+        return lines.stream().filter(chosen::contains).toList();
+    }
+
+    /// Of the lines from the time of some operations, those with their values, and errors.
+    public static List<RecordedLogs.Line> about(
+            List<RecordedLogs.Line> meanwhile, List<Operation> operations) {
+        Set<RecordedLogs.Line> chosen =
+                new HashSet<>(first(meanwhile, line -> TROUBLE.matcher(line.text()).find()));
         chosen.addAll(
                 first(
                         meanwhile,
@@ -59,8 +78,7 @@ public final class RelevantLogLines {
                                 operations.stream()
                                         .anyMatch(operation ->
                                                 Mentions.identifies(line.text(), operation))));
-        chosen.addAll(first(meanwhile, line -> TROUBLE.matcher(line.text()).find()));
-        return lines.stream().filter(chosen::contains).toList();
+        return meanwhile.stream().filter(chosen::contains).toList();
     }
 
     /// Of lines that differ only in their numbers, one is enough.

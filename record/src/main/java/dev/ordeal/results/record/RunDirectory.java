@@ -1,6 +1,8 @@
 package dev.ordeal.results.record;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.api.Internal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -181,6 +183,40 @@ public record RunDirectory(Path path) {
 
     public Path story() {
         return path.resolve("story.txt");
+    }
+
+    /// A violation as Markdown, for a bug tracker.
+    public Path bugReport() {
+        return path.resolve("finding.md");
+    }
+
+    /// What the first screen of the report shows of a violation, for the page of a search.
+    @Internal
+    public Path findingCard() {
+        return path.resolve("finding.json");
+    }
+
+    /// The versions of what the run used, as far as the record has them.
+    @Internal
+    public Map<String, String> versions() {
+        Map<String, String> versions = new TreeMap<>();
+        try {
+            JsonNode build = StoredJson.JSON.readTree(spec().toFile()).path("ordeal");
+            versions.put(
+                    "Ordeal",
+                    (build.path("version").asText() + " " + build.path("commit").asText()).strip());
+            StoredJson.JSON
+                    .readTree(path.resolve("inputs.json").toFile())
+                    .path("versions")
+                    .properties()
+                    .forEach(field ->
+                            versions.putIfAbsent(field.getKey(), field.getValue().asText()));
+        } catch (IOException e) {
+            // Only runs in virtual time record their inputs.
+        }
+        // A path is no version, and may name the user.
+        versions.values().removeIf(version -> version.isEmpty() || version.startsWith("/"));
+        return versions;
     }
 
     public Path report() {

@@ -2,6 +2,7 @@ package dev.ordeal.results.record;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.ordeal.checker.api.Internal;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
@@ -139,6 +140,14 @@ public record RunFacts(
     @JsonIgnore
     public boolean isInVirtualTime() {
         return List.of("jvm", "jvms", "virtual").contains(cluster);
+    }
+
+    /// Whether the load is the user's own, and these nodes are not replicas of one program.
+    @Internal
+    public boolean isOfApplication(List<String> nodeNames) {
+        boolean areReplicas =
+                nodeNames.size() > 1 && nodeNames.stream().allMatch(node -> node.matches("n\\d+"));
+        return List.of("operations", "tests").contains(workload) && !areReplicas;
     }
 
     /// The command that carries out the plan of a run of programs in virtual time with real processes; empty for other runs.

@@ -4,6 +4,7 @@ import static dev.ordeal.results.report.Descriptions.plural;
 
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RunFacts;
 import java.util.ArrayList;
@@ -77,23 +78,26 @@ final class BriefReport {
 
     private static List<String> evidence(ReportedRun run, Finding finding, int maxLines) {
         Evidence piece = Findings.evidence(finding).getFirst();
-        List<Integer> operations = piece.operations().stream().distinct().sorted().toList();
+        // The lanes of an application have the operations that matter, and its headline has what
+        // the check read.
+        List<Integer> operations =
+                (run.isApplication() && run.requestLanes().isPresent()
+                                ? run.suspects().stream().map(Operation::index)
+                                : piece.operations().stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
         int skipped = Math.max(0, operations.size() - MAX_OPERATIONS);
-        // Traced calls tell more than log lines.
-        List<String> calls =
-                run.requestLanes()
-                        .filter(lanes -> !operations.isEmpty())
-                        .map(lanes ->
-                                lanes.lines(
-                                        Math.max(0, maxLines - 1 - operations.size() + skipped)))
-                        .orElse(List.of());
         List<String> rows =
                 new ArrayList<>(
                         TextReport.rows(
-                                run.history(),
+                                run,
                                 operations.subList(skipped, operations.size()),
                                 piece.nodeFacts()));
-        rows.addAll(operations.size() - skipped, calls);
+        // Traced calls tell more than log lines.
+        int room = Math.max(0, maxLines - 1 - operations.size() + skipped);
+        run.requestLanes()
+                .ifPresent(lanes -> rows.addAll(operations.size() - skipped, lanes.lines(room)));
         if (rows.isEmpty()) {
             return List.of();
         }

@@ -2,57 +2,145 @@ package dev.ordeal.results.report;
 
 import static dev.ordeal.results.report.Descriptions.at;
 import static dev.ordeal.results.report.Descriptions.plural;
-import static dev.ordeal.results.report.Descriptions.span;
 
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.record.RecordedLogs;
+import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.RunFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What it took to bring a violation about. Each sentence states something that the record shows; the conclusion is left to the reader.
+/// What it took to bring a violation about. Only the claim is a conclusion, and it rests on experiments. Every other sentence states
+/// something that the record shows.
 ///
-/// @param lead how many faults it took
-/// @param faults where they fell and what they destroyed, in the order of time
+/// @param claim empty unless a cause was tested
+/// @param basis the experiments with their counts, or that there were none; empty for a replicated system
 /// @param observations what the nodes did with the operations of the evidence, the most telling first
-record Cause(String lead, List<String> faults, List<String> observations) {
+/// @param lead how many faults there were
+/// @param faults where they fell and what they destroyed, in the order of time
+/// @param logs lines that an application logged at the time of the damage
+record Cause(
+        String claim,
+        String basis,
+        List<String> observations,
+        String lead,
+        List<String> faults,
+        List<String> logs) {
     private static final int MAX_FAULTS = 3;
     private static final int MAX_OBSERVATIONS = 3;
+    private static final int MAX_LOG_LINES = 3;
+    private static final int MAX_LOG_LINE = 160;
 
     static Cause of(RunFacts facts, ReportedRun run, FirstViolation violation) {
+        Damage damage = run.damage();
         List<Timeline.Strike> strikes =
                 run.timeline.strikes().stream()
                         .filter(strike ->
                                 strike.skipped() == null && strike.fromNanos() <= violation.atNanos)
                         .toList();
+        boolean isMinimal = run.triage().minimal();
+        boolean isNarrowed = damage.isComplete() && !isMinimal;
+        List<Timeline.Strike> candidates =
+                isNarrowed
+                        ? strikes.stream().filter(strike -> damage.distanceTo(strike) == 0).toList()
+                        : strikes;
         PowerFailures power = new PowerFailures(run);
         List<String> faults =
-                strikes.reversed().stream()
-                        .sorted(Comparator.comparing(strike -> !meets(strike, run, violation)))
+                candidates.reversed().stream()
+                        .sorted(nearestFirst(run, violation))
                         .limit(MAX_FAULTS)
                         .sorted(Comparator.comparingLong(Timeline.Strike::fromNanos))
-                        .map(strike -> Printable.line(sentence(strike) + power.losses(strike)))
+                        .map(strike ->
+                                Printable.line(
+                                        "At %s %s.%s"
+                                                .formatted(
+                                                        at(strike.fromNanos()),
+                                                        strike.inWords(),
+                                                        power.losses(strike))))
                         .toList();
-        CallPatterns calls = new CallPatterns(run, violation);
-        List<String> observations =
+        return new Cause(
+                run.proof().flatMap(Proof::claim).map(Printable::line).orElse(""),
+                basis(run),
+                observations(run, violation),
+                candidates.size() < strikes.size()
+                        ? leadOfDamage(candidates.size(), strikes.size())
+                        : lead(facts, isMinimal, strikes.size()),
+                faults,
+                logs(run));
+    }
+
+    private static String basis(ReportedRun run) {
+        String untested =
+                run.isApplication()
+                        ? "No cause was tested. What follows is only what the record shows."
+                        : "";
+        return run.proof().map(Proof::basis).orElse(untested);
+    }
+
+    private static List<String> observations(ReportedRun run, FirstViolation violation) {
+        LastCalls last = new LastCalls(run, run.damage());
+        // A tested overlap needs no account of who was last.
+        boolean isOverlap = run.proof().filter(Proof::isOverlap).isPresent();
+        Stream<Optional<String>> ofNodes =
                 Stream.of(
-                                power.unsyncedWrite(violation),
-                                run.requestLanes()
-                                        .flatMap(RequestLanes::race)
-                                        .map(race -> race.endsWith(".") ? race : race + "."),
-                                calls.interrupted(strikes),
-                                calls.waitsForever(strikes),
-                                calls.reusedConnection()
-                                        .or(() -> new LocalAnswers(run).sentence(violation)),
-                                calls.repeated(strikes).or(() -> calls.interruptedJob(strikes)),
-                                calls.overtaken())
-                        .flatMap(Optional::stream)
-                        .limit(MAX_OBSERVATIONS)
-                        .map(Printable::line)
+                        new PowerFailures(run).unsyncedWrite(violation),
+                        run.isApplication()
+                                ? Optional.empty()
+                                : new LocalAnswers(run).sentence(violation),
+                        last.silence(violation.atNanos),
+                        isOverlap || run.requestLanes().isEmpty()
+                                ? Optional.empty()
+                                : last.lastTouch());
+        return Stream.concat(run.damage().remarks().stream(), ofNodes.flatMap(Optional::stream))
+                .limit(MAX_OBSERVATIONS)
+                .map(Printable::line)
+                .toList();
+    }
+
+    private static List<String> logs(ReportedRun run) {
+        Damage damage = run.damage();
+        if (!run.isApplication() || damage.isEmpty()) {
+            return List.of();
+        }
+        LongSummaryStatistics times = damage.times();
+        long untilNanos =
+                damage.operations().stream()
+                        .mapToLong(run::endOf)
+                        .reduce(times.getMax(), Math::max);
+        List<RecordedLogs.Line> meanwhile =
+                run.logLines().lines().stream()
+                        .filter(line ->
+                                line.atNanos() >= times.getMin() && line.atNanos() <= untilNanos)
                         .toList();
-        return new Cause(lead(facts, run, strikes.size()), faults, observations);
+        return RelevantLogLines.about(meanwhile, damage.operations()).stream()
+                .limit(MAX_LOG_LINES)
+                .map(line ->
+                        Printable.line(
+                                line.node() + ": " + Descriptions.cut(line.text(), MAX_LOG_LINE)))
+                .toList();
+    }
+
+    /// The final reads of an application come long after the damage, so its faults are chosen by the calls.
+    private static Comparator<Timeline.Strike> nearestFirst(
+            ReportedRun run, FirstViolation violation) {
+        Damage damage = run.damage();
+        if (!run.isApplication() || damage.isEmpty()) {
+            return Comparator.comparing(strike -> !meets(strike, run, violation));
+        }
+        Set<String> services =
+                damage.touches().stream()
+                        .flatMap(call -> Stream.of(call.from(), call.to()))
+                        .collect(Collectors.toSet());
+        return Comparator.comparing((Timeline.Strike strike) ->
+                        !strike.nodes().isEmpty()
+                                && strike.nodes().stream().noneMatch(services::contains))
+                .thenComparingLong(damage::distanceTo);
     }
 
     private static boolean meets(
@@ -64,7 +152,7 @@ record Cause(String lead, List<String> faults, List<String> observations) {
     }
 
     /// Only the shrinker can tell that a fault is needed.
-    private static String lead(RunFacts facts, ReportedRun run, int strikes) {
+    private static String lead(RunFacts facts, boolean isMinimal, int strikes) {
         if (strikes == 0) {
             return facts.cluster().equals("sim")
                     ? "No fault is needed beyond the conditions of the simulated network."
@@ -72,43 +160,28 @@ record Cause(String lead, List<String> faults, List<String> observations) {
         }
         String faults = plural(strikes, "fault");
         String lead =
-                run.triage().minimal()
+                isMinimal
                         ? "The shrunk plan needs " + faults
                         : faults + " came before the violation";
         return lead + (strikes > MAX_FAULTS ? "; these are nearest to the evidence:" : ":");
     }
 
-    private static String sentence(Timeline.Strike strike) {
-        String lasted = span(strike.toNanos() - strike.fromNanos());
-        String event =
-                switch (strike.kind()) {
-                    case "power", "kill", "stop" -> strike.where() + " " + strike.ending();
-                    case "pause" ->
-                            strike.where()
-                                    + (strike.nodes().size() > 1 ? " were" : " was")
-                                    + " paused for "
-                                    + lasted;
-                    case "partition" ->
-                            "the network was partitioned for %s (%s)"
-                                    .formatted(lasted, strike.where());
-                    default ->
-                            "the fault \"%s\" began, for %s%s"
-                                    .formatted(
-                                            strike.fault().replace(strike.trigger(), "").strip(),
-                                            lasted,
-                                            strike.where().isEmpty()
-                                                    ? ""
-                                                    : " (" + strike.where() + ")");
-                };
-        String trigger =
-                strike.trigger().isEmpty()
-                        ? ""
-                        : ", " + strike.trigger().replaceFirst(" <\\d+\"$", "\"");
-        return "At %s %s%s.".formatted(at(strike.fromNanos()), event, trigger);
+    private static String leadOfDamage(int inForce, int all) {
+        String faults = "Of the run's " + plural(all, "fault") + ", ";
+        if (inForce == 0) {
+            return faults + "none was in force during these calls.";
+        }
+        return faults
+                + inForce
+                + (inForce == 1 ? " was" : " were")
+                + " in force during these calls"
+                + (inForce > MAX_FAULTS ? ", such as:" : ":");
     }
 
     List<String> lines() {
-        List<String> lines = new ArrayList<>(observations);
+        List<String> lines = new ArrayList<>();
+        Stream.of(claim, basis).filter(line -> !line.isEmpty()).forEach(lines::add);
+        lines.addAll(observations);
         lines.add(lead);
         faults.forEach(fault -> lines.add("  " + fault));
         return lines;

@@ -83,6 +83,11 @@ public final class Descriptions {
         return text.substring(0, end) + "…";
     }
 
+    /// Quotes recorded text in one of our sentences. Pages show what is between backticks as code.
+    static String code(String text) {
+        return "`" + text.replace('`', '\'') + "`";
+    }
+
     /// `write k1 = v7`, `read k1 → v7`, `cas k1: v7 → v9`.
     static String what(Operation operation) {
         StringBuilder text = new StringBuilder(operation.f());

@@ -2,6 +2,7 @@ package dev.ordeal.results.report;
 
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.Operation;
@@ -27,10 +28,10 @@ final class FirstViolation {
     final List<NodeFact> nodeFacts;
     final Writers writers;
 
-    /// @param run a violated one
-    FirstViolation(ReportedRun run) {
+    /// @param judgement a violated one
+    FirstViolation(ReportedRun run, Judgement judgement) {
         findings =
-                run.judgement().violated().stream()
+                judgement.violated().stream()
                         .sorted(Comparator.comparingLong(finding -> run.visible(first(finding))))
                         .toList();
         long moment = run.visible(first(findings.getFirst()));
@@ -58,6 +59,10 @@ final class FirstViolation {
 
     private static Evidence first(Finding finding) {
         return Findings.evidence(finding).getFirst();
+    }
+
+    Evidence evidence() {
+        return first(findings.getFirst());
     }
 
     /// The operations of the evidence, then the others that wrote what these read.

@@ -43,7 +43,11 @@ public final class HtmlReport {
             }
         }
         Verdict verdict = run.judgement().verdict();
-        String name = run.facts().map(RunFacts::workload).orElse("history");
+        String system = run.facts().map(RunFacts::system).orElse("");
+        String name =
+                run.isApplication()
+                        ? system
+                        : run.facts().map(RunFacts::workload).orElse("history");
         String size = Descriptions.plural(run.history().size(), "operation");
         String heading = run.facts().map(HtmlReport::heading).orElse("a history of " + size);
         List<String> scripts = new ArrayList<>(List.of(resource("report.js")));
@@ -56,7 +60,8 @@ public final class HtmlReport {
                         "STATE", verdict.label(),
                         "SIGN", Findings.sign(verdict),
                         "WORD", verdict.label(),
-                        "SENTENCE", escape(Findings.headline(run.judgement())),
+                        "SYSTEM", escape(system),
+                        "SENTENCE", escape(FindingCard.sentence(run)),
                         "TEXT", escape(run.text()),
                         "SECTIONS", elements(sections));
         return HtmlPage.of(resource("report.html"), parts, PageData.json(run, data), scripts);

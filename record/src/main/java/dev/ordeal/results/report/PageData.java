@@ -143,7 +143,9 @@ final class PageData {
         List<UnknownOutcome> unknown = first(piece.unknownOutcomes(), MAX_FACTS);
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("kind", piece.kind());
-        shown.put("sentence", piece.sentence());
+        // The first screen has the rows of the first piece.
+        boolean hasTable = run.cause().isPresent() && piece.equals(FindingCard.evidence(run));
+        shown.put("sentence", hasTable ? FindingCard.sentence(finding, piece) : piece.sentence());
         shown.put("operations", operations);
         // A cycle of transactions has steps, which say nothing without all of its operations.
         shown.put("steps", leftOut == 0 ? piece.steps() : List.of());
@@ -180,7 +182,7 @@ final class PageData {
                     List.of(
                             i,
                             lanes.of(history.processId(i)),
-                            string(o.process()),
+                            string(run.caller(o.process())),
                             string(Descriptions.what(o)),
                             keys.computeIfAbsent(history.keyId(i), k -> keys.size()),
                             string(o.node()),

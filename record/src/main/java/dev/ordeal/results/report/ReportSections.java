@@ -17,6 +17,7 @@ import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The list of the report page's sections, and the data of ours. Their scripts are the resources `sections/NAME.js`.
 final class ReportSections {
@@ -30,7 +31,7 @@ final class ReportSections {
     private static final List<ReportSection> OURS =
             List.of(
                     new Ours("serial", SerialColumns.HEADING, false, SerialColumns::page),
-                    new Ours("cause", "What it took", false, ReportedRun::cause),
+                    new Ours("cause", "What it took", false, ReportSections::cause),
                     new Ours(
                             "requests",
                             "The requests, call by call",
@@ -85,6 +86,15 @@ final class ReportSections {
         public String script() {
             return HtmlReport.resource("sections/" + name + ".js");
         }
+    }
+
+    private record CauseWithRows(Cause cause, @Nullable RowTable rows) {}
+
+    private static Optional<?> cause(ReportedRun run) {
+        return run.cause()
+                .map(cause ->
+                        new CauseWithRows(
+                                cause, RowTable.of(FindingCard.evidence(run)).orElse(null)));
     }
 
     /// The places of the findings with a violation, then of those with the progress of an undecided check.

@@ -21,7 +21,9 @@ import dev.ordeal.results.record.RecordedMessages;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.record.TestedCause;
 import dev.ordeal.results.record.TriageNotes;
+import dev.ordeal.results.trace.Span;
 import dev.ordeal.results.trace.Traces;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +58,10 @@ public final class ReportedRun {
 
     private final RecordedMessages messages;
     private final Traces traces;
+    private final List<String> nodeNames;
+    private final List<ServiceCall> calls;
+    private final Damage damage;
+    private final @Nullable Proof proof;
     private final @Nullable RequestLanes requestLanes;
 
     private final RecordedLogs.Excerpt logLines;
@@ -119,6 +125,7 @@ public final class ReportedRun {
             Traces traces,
             @Nullable RecordedLogs logs) {
         this.logs = logs;
+        this.nodeNames = logs == null ? List.of() : logs.directory().nodeNames();
         this.messages = messages;
         this.traces = traces;
         this.facts = facts;
@@ -131,6 +138,11 @@ public final class ReportedRun {
         Stream<NodeStreams> known = facts == null ? Stream.empty() : nodes.stream();
         this.lives = known.map(node -> NodeTimelines.of(node, originNanos, timeline)).toList();
         boolean hasStory = facts != null && !judgement.violated().isEmpty();
+        this.calls = hasStory ? ServiceCalls.of(this) : List.of();
+        this.damage =
+                hasStory
+                        ? new DamageTracer(this, new FirstViolation(this, judgement)).trace()
+                        : Damage.NONE;
         this.moments = moments(judgement);
         // The logs of simulated nodes are their messages.
         this.logLines =
@@ -145,9 +157,15 @@ public final class ReportedRun {
                         ? RecordedDisks.read(logs.directory())
                         : RecordedDisks.NONE;
         this.judgement = logs == null ? judgement : new Headlines(this).improved(judgement);
-        this.violation = hasStory ? new FirstViolation(this) : null;
-        this.requestLanes =
-                violation == null ? null : RequestLanes.of(this, violation).orElse(null);
+        FirstViolation first = hasStory ? new FirstViolation(this, this.judgement) : null;
+        this.violation = first;
+        this.proof =
+                first == null || logs == null
+                        ? null
+                        : TestedCause.read(logs.directory())
+                                .flatMap(tested -> Proof.of(this, first, tested))
+                                .orElse(null);
+        this.requestLanes = first == null ? null : RequestLanes.of(this, damage).orElse(null);
         this.cause = facts == null || violation == null ? null : Cause.of(facts, this, violation);
         this.text = Secrets.KNOWN.masked(TextReport.of(this));
         this.story =
@@ -177,6 +195,7 @@ public final class ReportedRun {
             times.add(visible(piece));
             piece.operations().forEach(index -> times.add(history.invokedNanos(index)));
         }
+        damage.operations().forEach(operation -> times.add(operation.invokedNanos()));
         if (times.isEmpty()) {
             times.addAll(List.of(timeline.load().fromNanos(), history.endNanos()));
         }
@@ -235,6 +254,50 @@ public final class ReportedRun {
         return logs == null || violation == null
                 ? Optional.empty()
                 : Inevitability.read(logs.directory());
+    }
+
+    /// Whether its operations are those of the user, on something other than replicas of one program.
+    boolean isApplication() {
+        return facts != null && facts.isOfApplication(nodeNames);
+    }
+
+    /// `process 7`. An application's users think of clients, whereas a process ends with its first unknown outcome.
+    String caller(String process) {
+        return facts != null
+                        && isApplication()
+                        && facts.clients() > 0
+                        && process.matches("\\d{1,18}")
+                ? "client " + Long.parseLong(process) % facts.clients()
+                : "process " + process;
+    }
+
+    /// In the order in which they were sent; empty unless the run is violated.
+    List<ServiceCall> calls() {
+        return calls;
+    }
+
+    boolean isFromClient(ServiceCall call) {
+        return !nodeNames.contains(call.from());
+    }
+
+    /// Whether this is a client's HTTP request, or a proxy's copy of one.
+    boolean isPassedOn(ServiceCall call) {
+        Span span = call.span();
+        return span != null
+                && (traces.isForwarded(span) || (isFromClient(call) && span.exchange().isHttp()));
+    }
+
+    Damage damage() {
+        return damage;
+    }
+
+    Optional<Proof> proof() {
+        return Optional.ofNullable(proof);
+    }
+
+    /// The operations of the tested episode, or else those that touched the evidence.
+    List<Operation> suspects() {
+        return proof != null && proof.namesOperations() ? proof.operations : damage.operations();
     }
 
     Traces traces() {

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Writes all reports of a run into its folder: `verdict.json`, `junit.xml`, `report.html`, `summary.json` and, for a violation,
-/// `story.txt`. It replaces earlier ones. [TextReport] makes the text for the terminal.
+/// `story.txt`, `finding.md` and `finding.json`. It replaces earlier ones. [TextReport] makes the text for the terminal.
 public final class Reports {
     private Reports() {}
 
@@ -35,7 +35,13 @@ public final class Reports {
         try {
             // A record of somebody else may have links to any file of the user.
             for (Path report :
-                    List.of(file, directory.junit(), directory.report(), directory.story())) {
+                    List.of(
+                            file,
+                            directory.junit(),
+                            directory.report(),
+                            directory.story(),
+                            directory.bugReport(),
+                            directory.findingCard())) {
                 if (Files.isSymbolicLink(report)) {
                     Files.delete(report);
                 }
@@ -50,6 +56,15 @@ public final class Reports {
                 Files.deleteIfExists(file);
             } else {
                 Files.write(file, run.story());
+            }
+            file = directory.bugReport();
+            FindingCard card = FindingCard.of(run).orElse(null);
+            if (card == null) {
+                Files.deleteIfExists(file);
+                Files.deleteIfExists(directory.findingCard());
+            } else {
+                Files.writeString(file, BugReport.of(run, card, facts, directory));
+                card.write(directory);
             }
             // Last, because a run with a summary has a report.
             file = directory.summary();

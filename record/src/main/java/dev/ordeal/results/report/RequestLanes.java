@@ -1,44 +1,59 @@
 package dev.ordeal.results.report;
 
+import static dev.ordeal.results.report.Descriptions.plural;
+
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.trace.Race;
+import dev.ordeal.results.record.RecordedExchange.Effect;
+import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.trace.Span;
-import dev.ordeal.results.trace.Traces;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The operations of the evidence side by side, each with the calls that were made for it, and time from top to bottom.
+/// The operations that touched the evidence side by side, each with the calls that were made for it, and time from top to bottom.
 final class RequestLanes {
     private static final int MAX_LANES = 3;
-    private static final int MAX_CALLS_PER_LANE = 60;
-    private static final int MAX_UNFOLDED = 8;
-    private static final int MAX_FAULT_ROWS = 8;
-    private static final int MAX_FAULT_LINES = 2;
-    private static final int MAX_REQUEST = 110;
-    private static final int MAX_RESPONSE = 70;
-    private static final long SLOW_NANOS = 500_000_000;
+    private static final int MAX_CALLS_PER_LANE = 150;
 
-    /// The page shows minor rows only on demand.
+    /// So many calls fit on the first screen.
+    private static final int MAX_UNFOLDED = 11;
+
+    private static final int MAX_FAULT_ROWS = 6;
+    private static final int MAX_REQUEST = 110;
+    private static final int MAX_RESPONSE = 50;
+    private static final long SLOW_NANOS = 400_000_000;
+
+    /// From the most important to the least.
     enum Weight {
+        /// An end of the window, or a write of the damage.
         KEY,
-        NORMAL,
-        MINOR
+        /// A call with the values of the damage, or one that failed, was repeated or lost its response.
+        TOUCH,
+        /// A client's request, or the end of a transaction.
+        FRAME,
+        WRITE,
+        READ,
+        /// The commands of a job queue, and requests that a proxy passes on.
+        BOOKKEEPING
     }
 
     /// @param lane -1 for a fault, which has only a text
     /// @param whole the request and the response as they were recorded
+    /// @param folded whether the page shows it only on demand
+    /// @param label what the experiments say about this call; mostly empty
     record Row(
             long atNanos,
             int lane,
@@ -47,268 +62,353 @@ final class RequestLanes {
             String response,
             String whole,
             boolean guess,
-            Weight weight) {}
+            Weight weight,
+            boolean folded,
+            boolean inWindow,
+            String label) {}
 
-    record Page(List<String> lanes, List<Row> rows, List<String> notes) {}
+    record Page(List<String> lanes, List<Row> rows, List<String> notes) {
+        Page withoutFolded() {
+            return new Page(lanes, rows.stream().filter(row -> !row.folded).toList(), notes);
+        }
+    }
 
-    private final Traces traces;
-    private final @Nullable Race race;
-    private final List<Operation> operations;
+    /// @param name short, for a terminal
+    private record Lane(String name, String heading, List<ServiceCall> calls) {}
+
+    private final ReportedRun run;
+    private final Damage damage;
+    private final @Nullable ServiceCall opening;
+    private final @Nullable ServiceCall closing;
+    private final List<Lane> lanes;
     private final List<Row> rows = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     /// Empty if no calls were traced for the evidence. A client's own HTTP request alone says no more than its operation.
-    static Optional<RequestLanes> of(ReportedRun run, FirstViolation violation) {
-        Traces traces = run.traces();
-        List<Operation> evidence =
-                violation.withWriters().stream()
-                        .filter(operation -> !traces.of(operation).isEmpty())
-                        .toList();
-        List<Operation> quoted =
-                run.history().operations().stream()
-                        .filter(operation ->
-                                !traces.of(operation).isEmpty() && violation.quotes(operation))
-                        .limit(MAX_LANES - 1)
-                        .toList();
+    static Optional<RequestLanes> of(ReportedRun run, Damage damage) {
+        List<Lane> lanes = lanes(run, damage);
         boolean hasCalls =
-                Stream.concat(quoted.stream(), evidence.stream())
-                        .flatMap(operation -> traces.of(operation).stream())
-                        .anyMatch(span -> span.depth() > 0 || span.exchange().isSql());
-        return hasCalls ? Optional.of(new RequestLanes(run, evidence, quoted)) : Optional.empty();
+                lanes.stream()
+                        .flatMap(lane -> lane.calls.stream())
+                        .anyMatch(call ->
+                                !run.isFromClient(call) || call.is(RecordedExchange::isSql));
+        return hasCalls || (run.proof().isPresent() && !lanes.isEmpty())
+                ? Optional.of(new RequestLanes(run, damage, lanes))
+                : Optional.empty();
     }
 
-    private RequestLanes(ReportedRun run, List<Operation> evidence, List<Operation> quoted) {
-        traces = run.traces();
-        race = Race.among(evidence, traces).or(() -> raceBehindReads(run, evidence)).orElse(null);
-        Stream<Operation> chosen =
-                race != null
-                        ? Stream.of(race.first().operation(), race.second().operation())
-                        : Stream.concat(
-                                Stream.concat(quoted.stream(), evidence.stream()),
-                                cacheWriters(evidence).mapToObj(run.history()::operation));
-        operations =
-                chosen.distinct()
-                        .limit(MAX_LANES)
-                        .sorted(Comparator.comparingInt(Operation::index))
-                        .toList();
-        operations.forEach(this::addLane);
-        addFaults(run);
-        rows.sort(Comparator.comparingLong(Row::atNanos));
-        long others =
-                evidence.stream().filter(operation -> !operations.contains(operation)).count();
-        if (others > 0) {
-            notes.add(
-                    "Not shown: "
-                            + Descriptions.plural(others, "other operation")
-                            + " of the evidence.");
+    /// The statements of a transaction stay with its write, even if they were guessed to belong to another operation.
+    private static List<Lane> lanes(ReportedRun run, Damage damage) {
+        List<Operation> operations = run.suspects();
+        Map<Object, List<ServiceCall>> byOwner = new LinkedHashMap<>();
+        operations.forEach(operation -> byOwner.put(operation.index(), new ArrayList<>()));
+        Set<ServiceCall> placed = new HashSet<>();
+        for (ServiceCall write : damage.writes()) {
+            Object owner = write.operation() < 0 ? write.connection() : write.operation();
+            transaction(write, run.calls()).stream()
+                    .filter(placed::add)
+                    .forEach(byOwner.computeIfAbsent(owner, first -> new ArrayList<>())::add);
         }
-        if (traces.leftOut() > 0) {
-            notes.add(
-                    "The record lacks "
-                            + Descriptions.plural(traces.leftOut(), "request")
-                            + " from the middle of this long run.");
-        }
-    }
-
-    /// The evidence of a wrong total or row may be only the read that saw it, and the operation that created its key. So this looks
-    /// among the earlier operations of other kinds on that key, if they wrote to what the read asked for.
-    private Optional<Race> raceBehindReads(ReportedRun run, List<Operation> evidence) {
-        List<Operation> reads =
-                evidence.stream()
-                        .filter(operation -> writes(operation).findAny().isEmpty())
-                        .toList();
-        if (reads.isEmpty()) {
-            return Optional.empty();
-        }
-        Set<String> targets =
-                calls(reads).map(RecordedExchange::target).collect(Collectors.toSet());
-        Set<String> kinds = evidence.stream().map(Operation::f).collect(Collectors.toSet());
-        Set<Object> keys =
-                evidence.stream()
-                        .map(Operation::key)
-                        .filter(Objects::nonNull)
-                        .collect(Collectors.toSet());
-        List<Operation> earlier =
-                IntStream.range(0, reads.getLast().index())
-                        .mapToObj(run.history()::operation)
-                        .filter(operation -> !kinds.contains(operation.f()))
-                        .filter(operation -> keys.isEmpty() || keys.contains(operation.key()))
-                        .filter(operation ->
-                                writes(operation).anyMatch(call -> targets.contains(call.target())))
-                        .toList();
-        return Race.among(earlier, traces);
-    }
-
-    private Stream<RecordedExchange> writes(Operation operation) {
-        return calls(List.of(operation)).filter(RecordedExchange::isWrite);
-    }
-
-    private Stream<RecordedExchange> calls(List<Operation> of) {
-        return of.stream().flatMap(operation -> traces.of(operation).stream()).map(Span::exchange);
-    }
-
-    /// The operations that last set the Redis keys which the evidence got. One that filled a cache is a read in the history.
-    private IntStream cacheWriters(List<Operation> evidence) {
-        return calls(evidence)
-                .filter(call -> !call.isHttp() && call.name().startsWith("GET "))
-                .limit(MAX_LANES)
-                .flatMap(get -> {
-                    Pattern set =
-                            Pattern.compile(
-                                    "P?SET[A-Z]*"
-                                            + Pattern.quote(get.request().substring(3))
-                                            + " ");
-                    return traces.all().subList(0, get.id()).reversed().stream()
-                            .filter(span -> set.matcher(span.exchange().request()).lookingAt())
-                            .limit(1);
-                })
-                .mapToInt(Span::operation)
-                .filter(index -> index >= 0);
-    }
-
-    private void addLane(Operation operation) {
-        List<Span> spans = PageData.first(traces.of(operation), MAX_CALLS_PER_LANE);
-        for (Span span : spans) {
-            RecordedExchange call = span.exchange();
-            String route = (span.depth() == 0 ? "client" : call.from()) + " → " + call.to();
-            String whole =
-                    call.request() + (call.response() == null ? "" : "\n\n" + call.response());
-            rows.add(
-                    new Row(
-                            call.atNanos(),
-                            operations.indexOf(operation),
-                            route,
-                            call.brief(MAX_REQUEST),
-                            response(call),
-                            whole,
-                            span.isGuess(),
-                            weight(span, spans)));
-        }
-        int more = traces.of(operation).size() - spans.size();
-        if (more > 0) {
-            notes.add(
-                    "Not shown: "
-                            + Descriptions.plural(more, "later call")
-                            + " of #"
-                            + operation.index()
-                            + ".");
-        }
-    }
-
-    private static String response(RecordedExchange call) {
-        String text = call.briefResponse(MAX_RESPONSE);
-        Long answered = call.answeredNanos();
-        if (answered == null) {
-            return text;
-        }
-        long took = answered - call.atNanos();
-        return text
-                + (took >= SLOW_NANOS ? " (after " + Descriptions.span(took) + ")" : "")
-                + (call.receivedNanos() == null ? " (never received)" : "");
-    }
-
-    private Weight weight(Span span, List<Span> lane) {
-        RecordedExchange call = span.exchange();
-        if (race != null) {
-            if (race.spans().contains(span)) {
-                return Weight.KEY;
+        Set<ServiceCall> touches = new HashSet<>(damage.touches());
+        for (ServiceCall call : run.calls()) {
+            boolean isOfOnlyOperation =
+                    call.operation() < 0 && operations.size() == 1 && touches.contains(call);
+            List<ServiceCall> lane =
+                    byOwner.get(
+                            isOfOnlyOperation ? operations.getFirst().index() : call.operation());
+            if (lane != null && placed.add(call)) {
+                lane.add(call);
             }
-            boolean isSibling =
-                    race.spans().stream().anyMatch(key -> key.parent() == span.parent());
-            return isSibling && !call.isRead() ? Weight.NORMAL : Weight.MINOR;
         }
-        if (call.isDecoded() && call.receivedNanos() == null) {
+        return byOwner.entrySet().stream()
+                .filter(owned -> !owned.getValue().isEmpty())
+                .limit(MAX_LANES)
+                .map(owned -> lane(run, owned.getKey(), owned.getValue()))
+                .toList();
+    }
+
+    private static Lane lane(ReportedRun run, Object owner, List<ServiceCall> calls) {
+        calls.sort(Comparator.comparingLong(ServiceCall::sentNanos));
+        if (owner instanceof Integer index) {
+            Operation operation = run.history().operation(index);
+            String heading =
+                    "#%s %s (%s)"
+                            .formatted(
+                                    index,
+                                    Descriptions.what(operation),
+                                    Descriptions.outcome(operation));
+            return new Lane("#" + index, heading, calls);
+        }
+        ServiceCall.Connection connection = calls.getFirst().connection();
+        String name = connection.from() + ":" + connection.fromPort();
+        return new Lane(name, "the connection from " + name + " to " + connection.to(), calls);
+    }
+
+    /// Only the write itself if it is in no transaction.
+    private static List<ServiceCall> transaction(ServiceCall write, List<ServiceCall> calls) {
+        List<ServiceCall> open = null;
+        for (ServiceCall call : calls) {
+            if (!call.connection().equals(write.connection())) {
+                continue;
+            }
+            if (open == null && call.is(exchange -> exchange.effect() == Effect.BEGIN)) {
+                open = new ArrayList<>();
+            }
+            if (open == null) {
+                if (call.equals(write)) {
+                    break;
+                }
+                continue;
+            }
+            open.add(call);
+            if (call.is(RecordedExchange::endsTransaction)) {
+                if (open.contains(write)) {
+                    break;
+                }
+                open = null;
+            }
+        }
+        return open == null ? List.of(write) : open;
+    }
+
+    private RequestLanes(ReportedRun run, Damage damage, List<Lane> lanes) {
+        this.run = run;
+        this.damage = damage;
+        this.lanes = lanes;
+        opening = run.proof().flatMap(Proof::opening).orElse(null);
+        closing = run.proof().flatMap(Proof::closing).orElse(null);
+        Map<ServiceCall, Weight> weights = new LinkedHashMap<>();
+        lanes.forEach(lane -> lane.calls.forEach(call -> weights.put(call, weight(call, lane))));
+        List<ServiceCall> ranked = ranked(weights);
+        Set<ServiceCall> unfolded =
+                ranked.stream()
+                        .filter(call -> weights.get(call) != Weight.BOOKKEEPING)
+                        // Other calls would only distract from those with the values of a row.
+                        .filter(call ->
+                                damage.rows().isEmpty()
+                                        || weights.size() <= 3 * MAX_UNFOLDED
+                                        || weights.getOrDefault(call, Weight.READ)
+                                                        .compareTo(Weight.FRAME)
+                                                <= 0)
+                        .limit(MAX_UNFOLDED)
+                        .collect(Collectors.toSet());
+        for (Lane lane : lanes) {
+            Set<ServiceCall> own = new HashSet<>(lane.calls);
+            List<ServiceCall> kept =
+                    ranked.stream().filter(own::contains).limit(MAX_CALLS_PER_LANE).toList();
+            kept.forEach(call ->
+                    rows.add(
+                            row(
+                                    call,
+                                    lane,
+                                    weights.getOrDefault(call, Weight.READ),
+                                    !unfolded.contains(call))));
+            if (kept.size() < own.size()) {
+                notes.add(
+                        "Not shown: %s of %s."
+                                .formatted(plural(own.size() - kept.size(), "call"), lane.name));
+            }
+        }
+        addFaults();
+        rows.sort(Comparator.comparingLong(Row::atNanos));
+        if (run.traces().leftOut() > 0) {
+            notes.add(
+                    "The record lacks %s from the middle of this long run."
+                            .formatted(plural(run.traces().leftOut(), "request")));
+        }
+    }
+
+    /// Of calls with the same weight, those come first that are nearest to a key call, or else to the end.
+    private static List<ServiceCall> ranked(Map<ServiceCall, Weight> weights) {
+        NavigableSet<Long> moments = new TreeSet<>();
+        weights.forEach((call, weight) -> {
+            if (weight == Weight.KEY) {
+                moments.add(call.sentNanos());
+            }
+        });
+        if (moments.isEmpty()) {
+            moments.add(
+                    weights.keySet().stream()
+                            .mapToLong(ServiceCall::sentNanos)
+                            .max()
+                            .orElseThrow());
+        }
+        return weights.entrySet().stream()
+                .sorted(
+                        Map.Entry.<ServiceCall, Weight>comparingByValue()
+                                .thenComparingLong(entry ->
+                                        RecordedLogs.distance(moments, entry.getKey().sentNanos())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private Weight weight(ServiceCall call, Lane lane) {
+        if (call.equals(opening) || call.equals(closing) || damage.writes().contains(call)) {
             return Weight.KEY;
         }
-        if (isBookkeeping(span, lane) || (traces.isForwarded(span) && !span.isGuess())) {
-            return Weight.MINOR;
+        if (run.isPassedOn(call)) {
+            return run.isFromClient(call) ? Weight.FRAME : Weight.BOOKKEEPING;
         }
-        if (span.depth() == 0) {
-            return Weight.NORMAL;
+        // The second request of a race has the same statements as the first.
+        boolean mirrorsWindow =
+                Stream.of(opening, closing)
+                        .anyMatch(end -> end != null && end.request().equals(call.request()));
+        if (mirrorsWindow || isUnanswered(call)) {
+            return Weight.TOUCH;
         }
-        if (call.failed() || isRetried(span, lane)) {
-            return Weight.KEY;
+        if (isBookkeeping(call, lane)) {
+            return Weight.BOOKKEEPING;
         }
-        return lane.size() <= MAX_UNFOLDED
-                        || call.isWrite()
-                        || call.effect() == RecordedExchange.Effect.COMMIT
-                ? Weight.NORMAL
-                : Weight.MINOR;
+        if (damage.writes().isEmpty()
+                ? call.is(RecordedExchange::failed) || isRepeated(call, lane)
+                : damage.touches().contains(call)) {
+            return Weight.TOUCH;
+        }
+        if (call.is(RecordedExchange::endsTransaction)) {
+            return Weight.FRAME;
+        }
+        return call.is(exchange -> !exchange.isWrite()) ? Weight.READ : Weight.WRITE;
+    }
+
+    private static boolean isUnanswered(ServiceCall call) {
+        return call.answeredNanos() == Operation.NEVER
+                && !call.is(exchange -> !exchange.isDecoded());
     }
 
     /// A job queue sends many Redis commands around the calls of the job itself.
-    private boolean isBookkeeping(Span span, List<Span> lane) {
-        return traces.isOfJob(span)
-                && span.exchange().protocol().equals("resp")
-                && lane.stream()
-                        .anyMatch(other ->
-                                traces.isOfJob(other)
-                                        && !other.exchange().protocol().equals("resp"));
+    private boolean isBookkeeping(ServiceCall call, Lane lane) {
+        return isOfJob(call)
+                && isRedis(call)
+                && lane.calls.stream().anyMatch(other -> isOfJob(other) && !isRedis(other));
     }
 
-    /// Whether one request, or the jobs of one operation, sent this write more than once.
-    private boolean isRetried(Span span, List<Span> lane) {
-        return span.exchange().isWrite()
-                && lane.stream()
-                                .filter(other ->
-                                        other.parent() == span.parent() || traces.isOfJob(other))
-                                .map(Span::exchange)
-                                .filter(other ->
-                                        other.to().equals(span.exchange().to())
-                                                && other.request()
-                                                        .equals(span.exchange().request()))
-                                .count()
-                        > 1;
+    private boolean isOfJob(ServiceCall call) {
+        Span span = call.span();
+        return span != null && run.traces().isOfJob(span);
     }
 
-    private void addFaults(ReportedRun run) {
-        var times = rows.stream().mapToLong(Row::atNanos).summaryStatistics();
-        long end = times.getMax() + SLOW_NANOS;
+    private static boolean isRedis(ServiceCall call) {
+        return call.is(exchange -> exchange.protocol().equals("resp"));
+    }
+
+    /// Whether the operation sent this write more than once.
+    private static boolean isRepeated(ServiceCall call, Lane lane) {
+        return !call.is(exchange -> !exchange.isWrite())
+                && lane.calls.stream()
+                        .anyMatch(other -> other.repeats(call) || call.repeats(other));
+    }
+
+    private Row row(ServiceCall call, Lane lane, Weight weight, boolean isFolded) {
+        String from = run.isFromClient(call) ? "client" : call.from();
+        String label = "";
+        if (call.equals(opening)) {
+            label = "the window opens after this";
+        } else if (call.equals(closing)) {
+            label = "the window closes with this";
+        }
+        return new Row(
+                call.sentNanos(),
+                lanes.indexOf(lane),
+                from + " → " + call.to(),
+                text(call),
+                response(call),
+                call.request() + (call.reply() == null ? "" : "\n\n" + call.response()),
+                call.isGuess(),
+                weight,
+                isFolded,
+                isInWindow(call.sentNanos()),
+                label);
+    }
+
+    private boolean isInWindow(long nanos) {
+        return closing != null
+                && nanos <= closing.sentNanos()
+                && (opening == null || nanos >= opening.sentNanos());
+    }
+
+    /// A long statement is reduced to the values of the damage.
+    private String text(ServiceCall call) {
+        String brief = call.brief(MAX_REQUEST);
+        if (!brief.contains("…") || !call.name().matches("(?i)(insert|update|replace) .*")) {
+            return brief;
+        }
+        String values =
+                damage.rows().stream()
+                        .flatMap(row -> RowValues.of(row).assignedIn(call.request()).stream())
+                        .distinct()
+                        .map(cell -> cell.column() + " = " + cell.value())
+                        .collect(Collectors.joining(", "));
+        return values.isEmpty() || call.name().matches("(?i)update .*")
+                ? brief
+                : Descriptions.cut(call.name() + " … " + values, MAX_REQUEST);
+    }
+
+    private static String response(ServiceCall call) {
+        if (call.reply() == null) {
+            return call.decoded()
+                    .map(exchange -> exchange.briefResponse(MAX_RESPONSE))
+                    .orElse("no response");
+        }
+        long took = call.lastNanos() - call.sentNanos();
+        return call.decoded()
+                        .map(exchange -> exchange.briefResponse(MAX_RESPONSE))
+                        .orElseGet(() -> Descriptions.cut(call.response(), MAX_RESPONSE))
+                + (took >= SLOW_NANOS ? " (after " + Descriptions.span(took) + ")" : "")
+                + (call.answeredNanos() == Operation.NEVER ? " (never received)" : "");
+    }
+
+    private void addFaults() {
+        var times =
+                rows.stream()
+                        .filter(row -> !row.folded)
+                        .mapToLong(Row::atNanos)
+                        .summaryStatistics();
+        long end = times.getMax() + (damage.isComplete() ? 0 : SLOW_NANOS);
+        String closes =
+                closing == null && opening != null
+                        ? run.proof()
+                                .flatMap(Proof::closingName)
+                                .map(name ->
+                                        "a healthy request goes on with " + name.replace("`", ""))
+                                .orElse("")
+                        : "";
         run.timeline.strikes().stream()
-                .filter(strike ->
-                        strike.skipped() == null
-                                && strike.fromNanos() <= end
-                                && strike.toNanos() >= times.getMin())
+                .filter(strike -> strike.skipped() == null && strike.toNanos() >= times.getMin())
+                .filter(strike -> strike.fromNanos() <= end + 1_000_000 || run.proof().isPresent())
                 .flatMap(strike ->
                         Stream.of(
-                                fault(strike.fromNanos(), strike.begins()),
-                                fault(strike.toNanos(), strike.ends())))
-                .filter(row -> row.atNanos <= end)
+                                        fault(strike.fromNanos(), strike.inWords(), closes),
+                                        fault(strike.toNanos(), strike.name() + " ends", ""))
+                                .limit(strike.toNanos() <= times.getMax() ? 2 : 1))
                 .limit(MAX_FAULT_ROWS)
                 .forEach(rows::add);
     }
 
-    private static Row fault(long atNanos, String text) {
-        return new Row(atNanos, -1, "", text, "", "", false, Weight.KEY);
-    }
-
-    Optional<String> race() {
-        return Optional.ofNullable(race).map(Race::sentence);
+    private Row fault(long atNanos, String text, String label) {
+        return new Row(
+                atNanos,
+                -1,
+                "",
+                text,
+                "",
+                "",
+                false,
+                Weight.TOUCH,
+                false,
+                isInWindow(atNanos),
+                label);
     }
 
     Page page() {
-        return new Page(
-                operations.stream()
-                        .map(operation ->
-                                "#%s %s, process %s"
-                                        .formatted(
-                                                operation.index(),
-                                                Descriptions.what(operation),
-                                                operation.process()))
-                        .toList(),
-                rows,
-                notes);
+        return new Page(lanes.stream().map(Lane::heading).toList(), rows, notes);
     }
 
     /// The most important rows for a terminal, each indented by its lane.
     List<String> lines(int max) {
-        // The cause lists the faults too. Of a lane, the last calls tell more than the login with
-        // which it may begin.
-        List<Row> laterFaults =
-                rows.stream().filter(row -> row.lane < 0).skip(MAX_FAULT_LINES).toList();
         return rows.reversed().stream()
-                .filter(row -> row.weight != Weight.MINOR && !laterFaults.contains(row))
-                .sorted(Comparator.comparing(Row::weight).thenComparingInt(Row::lane))
+                .filter(row -> !row.folded)
+                // The cause lists the faults too.
+                .sorted(Comparator.comparing(row -> row.lane < 0 ? Weight.FRAME : row.weight))
                 .limit(max)
                 .sorted(Comparator.comparingInt(rows::indexOf))
                 .map(row ->
@@ -319,15 +419,17 @@ final class RequestLanes {
     }
 
     private String line(Row row) {
+        String label = row.label.isEmpty() ? "" : "  ◀ " + row.label;
         return row.lane < 0
-                ? "── " + row.text
-                : "%s#%s%s %s: %s ⇒ %s"
+                ? "── " + row.text + label
+                : "%s%s%s %s: %s ⇒ %s%s"
                         .formatted(
                                 "    ".repeat(row.lane),
-                                operations.get(row.lane).index(),
+                                lanes.get(row.lane).name,
                                 row.guess ? " (guess)" : "",
                                 row.route,
                                 row.text,
-                                row.response);
+                                row.response,
+                                label);
     }
 }

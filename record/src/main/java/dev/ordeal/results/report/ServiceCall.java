@@ -4,15 +4,17 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.trace.Span;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// A request of one service to another, with its response.
+/// A request to a service, with its response.
 ///
 /// @param name the same for all calls of a kind, such as `UPDATE box_event`
 /// @param reply null if the service wrote none
 /// @param operation the index of the operation that it serves; negative if that is unknown
 /// @param isGuess whether that operation was inferred from values and times
-/// @param decoded null if no decoder knows its protocol
+/// @param span null if no decoder knows its protocol
 record ServiceCall(
         Connection connection,
         String name,
@@ -21,7 +23,7 @@ record ServiceCall(
         @Nullable Reply reply,
         int operation,
         boolean isGuess,
-        @Nullable RecordedExchange decoded) {
+        @Nullable Span span) {
     record Connection(String from, int fromPort, String to) {}
 
     /// @param receivedNanos [Operation#NEVER] if it did not reach the caller
@@ -42,24 +44,47 @@ record ServiceCall(
                 new Connection(exchange.from(), exchange.fromPort(), exchange.to()),
                 exchange.name(),
                 exchange.request(),
-                exchange.sentNanos(),
+                exchange.atNanos(),
                 reply,
                 span.operation(),
                 span.isGuess(),
-                exchange);
+                span);
     }
 
-    boolean mayWrite() {
-        return decoded == null || decoded.isWrite();
+    Optional<RecordedExchange> decoded() {
+        return Optional.ofNullable(span).map(Span::exchange);
+    }
+
+    /// False if its protocol is not decoded.
+    boolean is(Predicate<RecordedExchange> property) {
+        return span != null && property.test(span.exchange());
+    }
+
+    /// The service with the table, key or path.
+    String target() {
+        return to() + " " + decoded().map(RecordedExchange::target).orElse("");
+    }
+
+    /// The request and the response.
+    String text() {
+        return request + " " + response();
+    }
+
+    /// The request in about so many characters.
+    String brief(int max) {
+        return decoded()
+                .map(exchange -> exchange.brief(max))
+                .orElseGet(() -> Descriptions.cut(request.replaceAll("\\s+", " "), max));
+    }
+
+    /// When the service handled it; if it never did, when it was sent.
+    long lastNanos() {
+        return reply == null ? sentNanos : reply.writtenNanos;
     }
 
     /// Empty if there was none.
     String response() {
         return reply == null ? "" : reply.text;
-    }
-
-    long handledNanos() {
-        return reply == null ? Operation.NEVER : reply.writtenNanos;
     }
 
     long answeredNanos() {

@@ -3,7 +3,6 @@ package dev.ordeal.results.report;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.Mentions;
-import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.trace.Span;
 import java.util.ArrayList;
@@ -20,7 +19,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Collects the calls between the services of an application. Where no decoder knows a protocol but its messages are text, a message to
+/// Collects the requests of clients, and the calls between the services of an application. Where no decoder knows a protocol but its messages are text, a message to
 /// the lower port counts as a request, and the next one back as its response.
 final class ServiceCalls {
     private static final Pattern COMMAND = Pattern.compile("[A-Za-z]{2,}(?= )");
@@ -43,12 +42,7 @@ final class ServiceCalls {
     static List<ServiceCall> of(ReportedRun run) {
         List<ServiceCall> calls = new ServiceCalls(run).undecoded();
         for (Span span : run.traces().all()) {
-            RecordedExchange exchange = span.exchange();
-            boolean isCall = exchange.role() == RecordedExchange.Role.CALL || exchange.failed();
-            if (isCall
-                    && exchange.isDecoded()
-                    && isService(run, exchange.from())
-                    && !run.traces().isForwarded(span)) {
+            if (!span.exchange().isNoise()) {
                 calls.add(ServiceCall.of(span));
             }
         }
@@ -141,7 +135,7 @@ final class ServiceCalls {
     }
 
     /// Replicas repeat and reorder their messages by design.
-    private static boolean isService(ReportedRun run, String machine) {
+    static boolean isService(ReportedRun run, String machine) {
         return run.messages().nodes().contains(machine) && !REPLICA.matcher(machine).matches();
     }
 

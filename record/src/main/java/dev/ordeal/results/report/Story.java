@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Summarizes the [first violation][FirstViolation] of a run in about a dozen lines, in the order of time: the strikes and their
 /// nodes, the leaders, the operations and node records of the evidence, the writers of what it reads, what each node believed when
@@ -58,7 +59,9 @@ public final class Story {
         strikes();
         seen();
         leaders();
-        violation.withWriters().forEach(this::tell);
+        Stream.concat(violation.withWriters().stream(), run.damage().operations().stream())
+                .distinct()
+                .forEach(this::tell);
         violation.nodeFacts.stream()
                 .distinct()
                 .filter(fact -> !fact.isLogLine())
@@ -122,7 +125,10 @@ public final class Story {
     private void strikes() {
         for (Timeline.Strike strike : run.timeline.strikes()) {
             if (strike.skipped() == null) {
-                boolean meanwhile = strike.toNanos() >= violation.sinceNanos();
+                boolean meanwhile =
+                        (run.isApplication() && !run.damage().isEmpty())
+                                ? run.damage().distanceTo(strike) == 0
+                                : strike.toNanos() >= violation.sinceNanos();
                 tell(
                         strike.fromNanos(),
                         meanwhile ? Weight.MEANWHILE : Weight.STRIKE,
@@ -183,7 +189,7 @@ public final class Story {
 
     private void tell(Operation operation) {
         StringBuilder words = new StringBuilder("#" + operation.index());
-        words.append(", process ").append(operation.process());
+        words.append(", ").append(run.caller(operation.process()));
         if (operation.node() != null) {
             words.append(" at ").append(operation.node());
         }

@@ -27,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The report for a terminal: the verdict, the evidence and its story, the checks, the faults and their effects, counts and latencies. It is
@@ -47,12 +48,17 @@ public final class TextReport {
     private final StringBuilder text = new StringBuilder();
 
     private final Function<Evidence, List<String>> writers;
+    private final UnaryOperator<String> caller;
 
     private TextReport(History history) {
-        this(history, piece -> List.of());
+        this(history, piece -> List.of(), "process "::concat);
     }
 
-    private TextReport(History history, Function<Evidence, List<String>> writers) {
+    private TextReport(
+            History history,
+            Function<Evidence, List<String>> writers,
+            UnaryOperator<String> caller) {
+        this.caller = caller;
         this.history = history;
         this.writers = writers;
     }
@@ -71,7 +77,7 @@ public final class TextReport {
     static String of(ReportedRun run) {
         Judgement judgement = run.judgement();
         Verdict verdict = judgement.verdict();
-        TextReport report = new TextReport(run.history(), run::otherWriters);
+        TextReport report = new TextReport(run.history(), run::otherWriters, run::caller);
         report.line(verdict.label().toUpperCase(Locale.ROOT) + ": " + Findings.headline(judgement));
         run.facts().ifPresent(facts -> facts.reservations().forEach(report::note));
         warnings(judgement).forEach(report::line);
@@ -115,8 +121,9 @@ public final class TextReport {
     }
 
     /// A line for each operation, and then for each record of a node.
-    static List<String> rows(History history, List<Integer> operations, List<NodeFact> facts) {
-        TextReport report = new TextReport(history);
+    static List<String> rows(ReportedRun run, List<Integer> operations, List<NodeFact> facts) {
+        History history = run.history();
+        TextReport report = new TextReport(history, run::otherWriters, run::caller);
         report.table("  ", operations.stream().map(history::operation).map(report::row).toList());
         report.table("  ", facts.stream().map(TextReport::row).toList());
         return report.print().lines().toList();
@@ -269,7 +276,7 @@ public final class TextReport {
                 o.returnedNanos() == Operation.NEVER
                         ? "no answer"
                         : "+" + length(o.returnedNanos() - o.invokedNanos()),
-                "process " + o.process() + (o.node() == null ? "" : " on " + o.node()),
+                caller.apply(o.process()) + (o.node() == null ? "" : " on " + o.node()),
                 Descriptions.what(o),
                 Descriptions.outcome(o),
                 "#" + o.index());

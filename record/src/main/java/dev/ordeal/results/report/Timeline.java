@@ -58,27 +58,34 @@ record Timeline(
             return skipped == null && nodes.contains(node) && kind.equals(kindOfFault);
         }
 
-        /// @param variantOfFault without a service
-        boolean hits(String node, String kindOfFault, String variantOfFault) {
-            return hits(node, kindOfFault) && variant.startsWith(variantOfFault);
+        /// Its fault without the trigger.
+        String name() {
+            return fault.replace(trigger, "").strip();
         }
 
-        /// How it ended the processes of its nodes; empty if it did not.
-        String ending() {
-            return ending(nodes.size() > 1 ? "were" : "was");
-        }
-
-        String endingOfOneNode() {
-            return ending("was");
-        }
-
-        private String ending(String was) {
-            return switch (kind) {
-                case "power" -> "lost power";
-                case "kill" -> was + " killed";
-                case "stop" -> was + " told to stop";
-                default -> "";
-            };
+        /// `web was killed, before "call LPUSH jobs"`
+        String inWords() {
+            String lasted = Descriptions.span(toNanos - fromNanos);
+            String was = nodes.size() > 1 ? "were" : "was";
+            String event =
+                    switch (kind) {
+                        case "power" -> where + " lost power";
+                        case "kill" -> where + " " + was + " killed";
+                        case "stop" -> where + " " + was + " told to stop";
+                        case "pause" -> where + " " + was + " paused for " + lasted;
+                        case "hold" -> "a message of " + where + " was held back for " + lasted;
+                        case "partition" ->
+                                "the network was partitioned for %s (%s)".formatted(lasted, where);
+                        default ->
+                                "the fault \"%s\" began, for %s%s"
+                                        .formatted(
+                                                name(),
+                                                lasted,
+                                                where.isEmpty() ? "" : " (" + where + ")");
+                    };
+            return trigger.isEmpty()
+                    ? event
+                    : event + ", " + trigger.replaceFirst(" <\\d+\"$", "\"");
         }
 
         String begins() {

@@ -1,5 +1,7 @@
 package dev.ordeal.results.site;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
@@ -138,11 +140,30 @@ public record SearchPage(
                     HtmlPage.of(
                             HtmlPage.resource(SearchPage.class, "search.html"),
                             parts,
-                            StoredJson.JSON.writeValueAsString(this),
+                            StoredJson.JSON.writeValueAsString(withCards(directory)),
                             List.of(HtmlPage.resource(SearchPage.class, "search.js"))));
         } catch (IOException e) {
             throw RunDirectory.unwritable(directory, e);
         }
+    }
+
+    /// The data of the page: each bug has what the first screen of its report shows, if its record has that.
+    private JsonNode withCards(Path directory) {
+        JsonNode json = StoredJson.JSON.valueToTree(this);
+        for (JsonNode bug : json.path("bugs")) {
+            String report = bug.path("report").asText();
+            if (!report.isEmpty()) {
+                RunDirectory run =
+                        new RunDirectory(directory.resolve("../../" + report + "/..").normalize());
+                try {
+                    StoredJson.find(run.findingCard(), ObjectNode.class)
+                            .ifPresent(card -> ((ObjectNode) bug).set("card", card));
+                } catch (RecordException e) {
+                    // The page then has what the terminal said.
+                }
+            }
+        }
+        return json;
     }
 
     /// Empty if the search has no summary, as those of earlier releases, or a damaged one.

@@ -77,7 +77,7 @@ const page = (() => {
   function describe(o) {
     return [
       o.what,
-      "process " + o.process + (o.node ? ", through " + o.node : ""),
+      o.process + (o.node ? ", through " + o.node : ""),
       "called " + at(o.invoked) + (o.ended === null ? ", never answered" : ", answered " + at(o.ended) + " (" + span(o.ended - o.invoked) + ")"),
       OUTCOME_WORDS[o.outcome] + (o.error ? ": " + o.error : ""),
       o.place ? "in the order of its key it is number " + count(o.place) + "; the state after it: " + o.state : null,
@@ -134,7 +134,7 @@ const page = (() => {
     // The first screen belongs to the cause and the evidence.
     if (byId("cause")) byId("evidence").after(byId("tiles"));
     const notes = run.notes.map((note) => el("p", { class: byId("cause") ? "hint" : "notice" }, note));
-    (document.querySelector("#cause .body") || byId("tiles")).after(...notes);
+    (document.querySelector("#requests .body") || document.querySelector("#cause .body") || byId("tiles")).after(...notes);
   })();
 
   // ---------------------------------------------------------------- one view of time, shared by all panels

@@ -14,12 +14,22 @@
   byId("tiles").append(...[["Tries", total], ...Object.entries(head.tries), ["Behaviours", curve.at(-1)]].map(([name, n]) => el("div", {}, el("dt", {}, name), el("dd", {}, count(n)))));
   if (!head.ended) byId("tiles").after(el("p", { class: "notice" }, `The search had not ended at ${head.writtenAt.replace("T", " ")}. Reload the page to see more.`));
 
-  if (bugs.length) {
-    section("bugs", "Findings", bugs.map((bug) => el("div", { class: "case" },
-      el("h3", {}, badge(bug.known ? "known" : "violated"), el("span", { class: "mono" }, bug.id), "first in try " + bug.index),
-      el("p", { class: "sentence" }, bug.report ? link("../../" + bug.report, bug.title) : bug.title),
-      bug.brief ? el("pre", {}, bug.brief) : el("p", {}, bug.sentence),
-      bug.report ? null : hint("It was known, so this search made no report of it."))));
+  /** A record of an earlier release has no card, and a bug that was known has no record. */
+  function drawBug(bug) {
+    const { card } = bug, sentence = card ? card.sentence : bug.title;
+    return el("div", { class: "case" },
+      el("h3", {}, badge(bug.known ? "known" : "violated"), card && el("b", {}, card.system), el("span", { class: "mono" }, bug.id), "first in try " + bug.index,
+        card && link("../../" + bug.report.replace(/[^/]*$/, "finding.md"), "for a bug tracker")),
+      el("p", { class: "sentence" }, bug.report ? link("../../" + bug.report, sentence) : sentence),
+      card ? [card.table && finding.rows(card.table), finding.cause(card.cause), card.requests && finding.requests(card.requests)]
+        : bug.brief ? el("pre", {}, bug.brief) : el("p", {}, bug.sentence),
+      bug.report ? null : hint("It was known, so this search made no report of it."));
+  }
+  if (bugs.length) section("bugs", "Findings", bugs.map(drawBug));
+  const cards = bugs.filter((bug) => !bug.known && bug.card);
+  if (head.verdict === "violated" && cards.length) {
+    const found = bugs.filter((bug) => !bug.known).length;
+    document.querySelector("h1").textContent = found > 1 ? `${plural(found, "finding")} in ${tries(total)}` : cards[0].card.sentence;
   }
   if (doubts.length) {
     section("doubts", "Tries without a verdict", table(null, ["Tries", "Why", "The first"], doubts.map((doubt) => [count(doubt.tries), doubt.sentence, link(doubt.plan, "plan")]), ["number", "", "time"]));
@@ -32,9 +42,11 @@
 
   function cell(cells) {
     if (!cells.length) return "–";
-    const tried = cells.filter((one) => one.tries).length, violated = sum(cells.map((one) => one.violated));
+    const tried = cells.filter((one) => one.tries).length;
     if (!tried) return never();
-    return el("span", {}, count(sum(cells.map((one) => one.tries))), violated ? [" ", el("span", { class: "badge violated" }, "✕ " + count(violated))] : null,
+    // One try strikes at many events, so their counts of violated tries cannot be added.
+    const violated = cells.some((one) => one.violated) && "✕" + (cells.length === 1 ? " " + count(Math.min(cells[0].violated, head.tries.violated || 1)) : "");
+    return el("span", {}, count(sum(cells.map((one) => one.tries))), violated ? [" ", el("span", { class: "badge violated" }, violated)] : null,
       tried < cells.length ? el("div", { class: "muted" }, `at ${tried} of ${cells.length} events`) : null);
   }
   function matrix(cells, heading, nameOf) {
@@ -43,7 +55,7 @@
   }
   if (grid.length) {
     const withEvents = distinct(grid.filter((one) => one.event).map((one) => one.service));
-    section("grid", "Services and faults", hint("How often each fault was tried. ✕ counts the violated tries, which may have had other faults too; – does not apply."), matrix(grid, "Service", (one) => one.service),
+    section("grid", "Services and faults", hint("How often each fault was tried. ✕: it was part of a violated try, which may have had other faults too; – does not apply."), matrix(grid, "Service", (one) => one.service),
       withEvents.map((service) => el("details", {}, el("summary", {}, service + ", event by event"), matrix(grid.filter((one) => one.service === service), "Event", (one) => one.event || "at any moment"))));
   }
   section("bounds", "Bounds", el("ul", {}, bounds.map((sentence) => el("li", {}, sentence))));

@@ -207,106 +207,25 @@ final class CauseTest {
     }
 
     @Test
-    void aKillBetweenTwoCallsNamesBoth() throws IOException {
+    void aKillDuringARequestShowsItsLastCallAndClaimsNothing() throws IOException {
         write(10, 20, "api", 1);
         call(11, 12, 9, "db", "PUT k 1", "OK");
         call(13, 14, 8, "queue", "PUSH k 1", "OK");
         operation(30, 40, "api", "write", 2, "'type':'info'");
         call(31, 32, 9, "db", "PUT k 2", "OK");
         strike(33, "kill", "api");
-        call(45, 46, 7, "db", "WARM k", "OK");
-        read(50, 60, "api", 2);
-        assertThat(brief("no job", 1, 2))
-                .contains(
-                        "api was killed during #1 (write k = 2), after its `PUT k 2` to db, before it sent anything to queue.");
-    }
-
-    @Test
-    void aCallWithoutAResponseNamesTheCallThatDidNotFollow() throws IOException {
-        write(10, 20, "api", 1);
-        call(11, 12, 9, "db", "PUT k 1", "OK");
-        call(13, 14, 8, "queue", "PUSH k 1", "OK");
-        operation(30, 40, "api", "write", 2, "'type':'info'");
-        message(31, "api", 9, "db", 1, "PUT k 2");
         assertThat(brief("no job", 1))
-                .contains(
-                        "api got no response to its `PUT k 2` to db",
-                        "goes on with `PUSH` to queue");
+                .contains("The last call for #1 was `PUT k 2` to db at 0.031 s, from api.")
+                .containsSubsequence("api → db: PUT k 2 ⇒ OK", "── api was killed")
+                .doesNotContain("PUSH", "It fails if");
     }
 
     @Test
-    void aRetryAndTheReuseOfItsConnectionAreTold() throws IOException {
+    void aRetryShowsBothCalls() throws IOException {
         write(10, 400, "api", 1);
         call(11, 300, 9, "db", "ADD k 1", "FIRST");
         call(200, 301, 8, "db", "ADD k 1", "SECOND");
-        read(500, 510, "api", 2);
-        call(501, 502, 8, "db", "GET k", "2");
-        assertThat(brief("twice", 0, 1))
-                .contains(
-                        "api sent `ADD k 1` to db, got no response, and then sent the same request again 189 ms later")
-                .doesNotContain("reused");
-
-        call(501, 502, 9, "db", "GET k", "2");
-        assertThat(brief("mixed up", 1))
-                .contains("reused it for `GET k` of #1", "The previous response on it was `FIRST`");
-    }
-
-    @Test
-    void aPipelinedConnectionIsNotReused() throws IOException {
-        write(10, 100, "api", 1);
-        read(500, 510, "api", 2);
-        Files.createDirectories(folder.resolve("nodes/api"));
-        Files.createDirectories(folder.resolve("nodes/db"));
-        for (long lateResponseRead : List.of(301L, 503L)) {
-            Files.write(
-                    new RunDirectory(folder).requests(),
-                    List.of(
-                            exchange("ordeal", "api", "PUT /k 1", 11, 98, 99),
-                                    exchange("api", "db", "SET k 1", 12, 300, lateResponseRead),
-                            exchange("ordeal", "api", "GET /k", 501, 508, 509),
-                                    exchange("api", "db", "GET k", 502, 504, 505)));
-            assertThat(brief("mixed up", 1).contains("reused it for `GET k`"))
-                    .isEqualTo(lateResponseRead > 502);
-        }
-    }
-
-    /// Each machine has one thread, numbered by the length of its name.
-    private static String exchange(
-            String from, String to, String request, long sent, long answered, long received) {
-        return StoredJson.JSON
-                .createObjectNode()
-                .put("protocol", to.equals("api") ? "http" : "resp")
-                .put("from", from)
-                .put("fromPort", 9)
-                .put("to", to)
-                .put("toPort", 1)
-                .put("name", request)
-                .put("request", request)
-                .put("response", "OK")
-                .put("sentBy", from.length())
-                .put("receivedBy", from.length())
-                .put("readBy", to.length())
-                .put("answeredBy", to.length())
-                .put("sent", sent * MILLI)
-                .put("read", sent * MILLI)
-                .put("answered", answered * MILLI)
-                .put("received", received * MILLI)
-                .toString();
-    }
-
-    @Test
-    void aReadThatAWriteOvertookIsToldThoughItIsNotInTheEvidence() throws IOException {
-        read(10, 50, "api", 1);
-        call(11, 12, 9, "db", "GET k", "1");
-        write(20, 30, "api", 2);
-        call(21, 22, 9, "db", "SET k 2", "OK");
-        call(23, 24, 8, "cache", "EVICT k 2", "OK");
-        read(60, 70, "api", 1);
-        assertThat(brief("stale", 1, 2)).doesNotContain("Only after");
-
-        call(40, 41, 8, "cache", "FILL k 1", "OK");
-        assertThat(brief("stale", 1, 2))
-                .contains("Only after that did cache handle `FILL k 1` of #0");
+        assertThat(brief("twice", 0)).containsSubsequence("ADD k 1 ⇒ FIRST", "ADD k 1 ⇒ SECOND");
     }
 
     @Test
@@ -346,39 +265,37 @@ final class CauseTest {
                                 new RecordedLogs(new RunDirectory(folder), 0),
                                 recorded,
                                 List.of(0),
-                                0))
+                                0,
+                                true))
                 .map(RecordedLogs.Line::text)
                 .containsExactly("became leader", "stored k=7", "WARN slow disk");
     }
 
     @Test
-    void aWorkerThatDiesWithAJobOfTheEvidenceIsNamed() throws IOException {
+    void aWorkerThatDiesWithAJobTouchedItLast() throws IOException {
         write(10, 20, "web", 7);
         strike(50, "kill", "api");
-        read(60, 70, "web", null);
         call(30, 40, 100, "queue", "POP jobs", "7");
-        assertThat(brief("lost write", 0, 1))
-                .contains(
-                        "api was killed 10.0 ms after it got `7` from queue for `POP jobs`",
-                        "a job of #0");
+        assertThat(brief("lost write", 0))
+                .contains("The last call for #0 was `POP jobs` to queue at 0.030 s, from api.");
 
         call(30, 40, 100, "queue", "POP jobs", "8");
-        assertThat(brief("lost write", 0, 1)).doesNotContain("a job of");
+        assertThat(brief("lost write", 0)).doesNotContain("POP jobs");
     }
 
     @Test
-    void aCallThatASilentPowerFailureLeftOpenMayLackATimeout() throws IOException {
-        write(10, 20, "api", 7);
+    void aWorkerThatNeverCallsAgainWentSilent() throws IOException {
+        write(10, 20, "web", 7);
         call(12, 14, 40_000, "queue", "TAKE jobs", "JOB 1");
         message(25, "api", 40_000, "queue", 1, "TAKE jobs");
         strike(30, "power", "silent", "queue");
-        read(60_000, 60_010, "api", null);
+        read(60_000, 60_010, "web", null);
 
         assertThat(brief("stale read", 0, 1))
                 .contains(
-                        "api sent `TAKE jobs` to queue, and queue lost power", "without a timeout");
+                        "api went silent: it sent nothing in the 60.0 s after `TAKE jobs` to queue at 0.025 s, which got no response.");
 
-        call(5_000, 5_002, 40_001, "queue", "TAKE jobs", "JOB 2");
-        assertThat(brief("stale read", 0, 1)).doesNotContain("without a timeout");
+        call(55_000, 55_002, 40_001, "queue", "TAKE jobs", "JOB 2");
+        assertThat(brief("stale read", 0, 1)).doesNotContain("went silent");
     }
 }

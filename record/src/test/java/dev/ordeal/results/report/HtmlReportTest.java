@@ -78,11 +78,12 @@ final class HtmlReportTest {
     void valuesOfTheHistoryAreInert() throws IOException {
         Page page = page(SampleRun.Shape.small().withStaleReads().withOddValues());
         assertThat(page.history().operations().toString()).contains("</script><img src=x onerror");
-        // The page's own markup has no image, and these scripts: data, charts, building blocks, the
+        // The page's own markup has no image, and these scripts: data, charts, building blocks,
+        // findings, the
         // report, one for each section, and the one that draws them.
         assertThat(page.html()).doesNotContainPattern("(?i)<img");
         assertThat(Page.ELEMENT_OF_SCRIPT.matcher(page.html()).results())
-                .hasSize(5 + page.data().path("sections").size());
+                .hasSize(6 + page.data().path("sections").size());
         assertThat(page.data().path("strings").toString()).contains("</script><img src=x");
         assertThat(page.text()).contains("&lt;/script&gt;&lt;img src=x onerror=&quot;");
         assertThat(page.html()).doesNotContain("\u202e");
@@ -118,7 +119,7 @@ final class HtmlReportTest {
                 run++;
             }
         }
-        assertThat(run).isEqualTo(4 + page.data().path("sections").size());
+        assertThat(run).isEqualTo(5 + page.data().path("sections").size());
         assertThat(page.text()).doesNotContainPattern("(?i)(src|href)\\s*=\\s*[\"']?(https?:)?//");
         assertThat(page.html()).doesNotContain("sourceMappingURL");
     }

@@ -27,11 +27,8 @@ final class RequestLanesTest {
     void aThreadForEachRequestNeedsNoGuess() throws IOException {
         TracedRun run = new TracedRun(1, 2).withRace(1, 2, "UPDATE 1");
         assertThat(links(run)).isEqualTo("0 0 1 1 0 1");
-        assertThat(lanes(run).race())
-                .contains(
-                        "#0 and #1 overlapped: both got \"sold=2\" from SELECT event, and then both sent UPDATE event SET sold = 3.");
-        assertThat(lanes(run).lines(4))
-                .element(1)
+        assertThat(lanes(run).lines(6))
+                .element(3)
                 .asString()
                 .endsWith("#1 web → db: SELECT event ⇒ sold=2");
     }
@@ -64,20 +61,12 @@ final class RequestLanesTest {
     }
 
     @Test
-    void aWriteThatChangedNothingIsNoRace() throws IOException {
-        assertThat(lanes(new TracedRun(1, 2).withRace(1, 2, "UPDATE 0")).race()).isEmpty();
-        assertThat(lanes(new TracedRun(1, 2).withRace(1, 2, "n=0, nModified=0")).race()).isEmpty();
-    }
+    void aRaceOutsideTheEvidenceIsNotShown() throws IOException {
+        TracedRun run = new TracedRun(1, 2).withRace(1, 2, "UPDATE 1").withEvidenceReading("event");
 
-    @Test
-    void aRaceOutsideTheEvidenceIsShownIfItWroteWhatTheEvidenceRead() throws IOException {
-        TracedRun related =
-                new TracedRun(1, 2).withRace(1, 2, "UPDATE 1").withEvidenceReading("event");
-        TracedRun unrelated =
-                new TracedRun(1, 2).withRace(1, 2, "UPDATE 1").withEvidenceReading("users");
-
-        assertThat(lanes(related).race().orElseThrow()).startsWith("#0 and #1 overlapped");
-        assertThat(lanes(unrelated).race()).isEmpty();
+        assertThat(lanes(run).page().lanes())
+                .map(lane -> lane.split(" ", 2)[0])
+                .containsExactly("#2", "#3");
     }
 
     @Test
@@ -90,8 +79,8 @@ final class RequestLanesTest {
                 .filteredOn(row -> row.text().startsWith("basic.publish"))
                 .extracting(row -> row.weight() + " " + row.response())
                 .containsExactly(
-                        "NORMAL (no response expected)",
-                        "KEY (no response expected) (never received)");
+                        "WRITE (no response expected)",
+                        "TOUCH (no response expected) (never received)");
     }
 
     @Test

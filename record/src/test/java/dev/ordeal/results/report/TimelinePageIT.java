@@ -52,21 +52,6 @@ final class TimelinePageIT {
         return tab;
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1400, 390})
-    void requestsAreSideBySideAndUnfold(int width, @TempDir Path folder) throws Exception {
-        ReportedRun run = new TracedRun(1, 2).withRace(1, 2, MARKUP).report(folder, "sold twice");
-        BrowserTab tab = Objects.requireNonNull(started);
-        tab.open(Files.writeString(folder.resolve("page.html"), HtmlReport.of(run)), width);
-        assertThat(tab.texts(".requests .marked:nth-child(3) .response"))
-                .containsExactly("⇒ sold=2", "⇒ " + MARKUP);
-        assertThat(tab.texts(".requests tr[hidden]")).hasSize(2);
-        tab.click("#requests input");
-        assertThat(tab.texts(".requests tr[hidden]")).isEmpty();
-        assertThat(tab.evaluate("document.documentElement.scrollWidth").asInt())
-                .isLessThanOrEqualTo(width);
-    }
-
     private static double x(BrowserTab tab, double seconds) throws Exception {
         return tab.evaluate(
                         "page.scale(document.querySelector('%s').clientWidth)(%s)"

@@ -4,15 +4,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.StoredJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// A record of two overlapping purchases, #0 and #1, to which a test adds calls. Times are in milliseconds, and each hop takes one.
 final class TracedRun {
@@ -22,6 +27,7 @@ final class TracedRun {
 
     private String laterOperations = "";
     private List<Integer> evidence = List.of(0, 1);
+    private @Nullable OffendingRows rows;
 
     /// The service `web` reads them with these threads.
     TracedRun(int firstThread, int secondThread) {
@@ -108,6 +114,51 @@ final class TracedRun {
         return this;
     }
 
+    /// Adds a check that reads this table and finds this row, which is then the only evidence. It also makes the run one of an application.
+    TracedRun withRowIn(String table, String row) {
+        query(212, 220, "client", 100, "SELECT " + table, "1 row");
+        laterOperations +=
+                """
+                {"time":209000000,"process":1260,"type":"invoke","f":"check:seats","node":"db"}
+                {"time":220000001,"process":1260,"type":"ok","f":"check:seats"}
+                """;
+        evidence = List.of(2);
+        rows = OffendingRows.of("no rows", "the query found 1 row", List.of(row));
+        return this;
+    }
+
+    /// Adds a fault of `web`.
+    TracedRun withFault(String fault, long from, long to) {
+        String event =
+                "{\"time\":%s,\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"%s\",\"value\":{\"strike\":%s,\"phase\":\"%s\",\"fault\":\"%s\",\"nodes\":[\"web\"]}}\n";
+        String kind = fault.split(" ", 2)[0];
+        laterOperations +=
+                event.formatted(from * MILLI, kind, from, "strike", fault)
+                        + event.formatted(to * MILLI, kind, from, "heal", fault);
+        return this;
+    }
+
+    /// The seat 3 sold twice: #0 is held back before its INSERT, and #1 overtakes it.
+    static TracedRun ofSeatSoldTwice(String event) {
+        TracedRun run = new TracedRun(1, 2);
+        run.query(12, 14, "web", 1, "SELECT seats WHERE event = '" + event + "'", "max=2");
+        run.query(22, 25, "web", 2, "SELECT seats WHERE event = '" + event + "'", "max=2");
+        String insert = "INSERT seats (event, seat) VALUES ('" + event + "', 3)";
+        run.query(16, 50, "web", 1, insert, "INSERT 1");
+        run.query(26, 30, "web", 2, insert, "INSERT 1");
+        for (int i = 0; i < 10; i++) {
+            run.query(
+                    52 + 3 * i,
+                    54 + 3 * i,
+                    "web",
+                    1,
+                    "UPDATE options SET visits = 3 WHERE id = " + i,
+                    "UPDATE 1");
+        }
+        return run.withFault("hold message", 17, 45);
+    }
+
+    /// Writes the reports too.
     ReportedRun report(Path folder, String sentence) throws IOException {
         RunDirectory directory = new RunDirectory(folder);
         for (String node : List.of("web", "db", "worker")) {
@@ -122,12 +173,31 @@ final class TracedRun {
                 {"time":95000001,"process":1,"type":"ok","f":"buy"}
                 """;
         Verdict verdict =
-                new Verdict.Violated(sentence, List.of(new Evidence("", sentence, evidence)));
-        return ReportedRun.in(
-                directory,
-                SampleRun.facts(SampleRun.Shape.small()),
-                TinyRun.history(folder, history + laterOperations),
-                List.of(),
-                new Judgement(List.of(new Finding("seats", verdict, Map.of()))));
+                new Verdict.Violated(
+                        sentence, List.of(new Evidence("", sentence, evidence).withRows(rows)));
+        ObjectNode spec = StoredJson.JSON.valueToTree(SampleRun.facts(SampleRun.Shape.small()));
+        if (rows != null) {
+            spec.put("workload", "operations")
+                    .put("system", "box office")
+                    .put("cluster", "virtual");
+        }
+        RunFacts facts = StoredJson.JSON.treeToValue(spec, RunFacts.class);
+        String inOrder =
+                (history + laterOperations)
+                        .lines()
+                        .sorted(
+                                Comparator.comparingLong(
+                                        line -> Long.parseLong(line.replaceAll("^\\D+|,.*", ""))))
+                        .collect(Collectors.joining("\n", "", "\n"));
+        ReportedRun run =
+                ReportedRun.in(
+                        directory,
+                        facts,
+                        TinyRun.history(folder, inOrder),
+                        List.of(),
+                        new Judgement(List.of(new Finding("seats", verdict, Map.of()))));
+        directory.write(facts);
+        Reports.write(directory, facts, run);
+        return run;
     }
 }

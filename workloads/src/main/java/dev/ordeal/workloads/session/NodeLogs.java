@@ -106,7 +106,8 @@ record NodeLogs(RunDirectory directory, long originNanos, History history) {
                             new RecordedLogs(directory, originNanos),
                             history,
                             piece.operations(),
-                            facts.isInVirtualTime() ? 0 : LATE_NANOS)
+                            facts.isInVirtualTime() ? 0 : LATE_NANOS,
+                            !facts.isOfApplication(directory.nodeNames()))
                     .stream()
                     .map(line -> NodeFact.logLine(line.node(), line.text().replace("\t", "    ")))
                     .toList();

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Searches small applications around real brokers and databases, without naming a fault. A try with a broker takes about a minute of CPU.
@@ -46,12 +45,12 @@ final class StacksIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"rabbitmq, basic.publish orders", "kafka, Produce orders"})
-    void aDualWriteShowsItsCommitAndNoPublish(String broker, String publish) throws Exception {
+    @ValueSource(strings = {"rabbitmq", "kafka"})
+    void aDualWriteShowsItsCommitAndItsLastCall(String broker) throws Exception {
         copy(broker);
         assertThat(ordeal(SEARCH))
                 .contains("VIOLATED: every order is shipped", "api → db: COMMIT ⇒ COMMIT")
-                .contains("A successful order goes on with `" + publish + "`")
+                .contains("No cause was tested", "The last call for #")
                 .endsWith("exit code 1");
     }
 
@@ -60,7 +59,7 @@ final class StacksIT {
         copy("mongodb");
         assertThat(ordeal(SEARCH))
                 .contains("VIOLATED: every like counts")
-                .containsPattern("overlapped.* from find posts .*, and then both sent update posts")
+                .contains("find posts", "update posts")
                 .endsWith("exit code 1");
     }
 

@@ -48,14 +48,23 @@ final class TicketsIT {
     void aSeatIsSoldTwiceWithoutTheLock() throws Exception {
         assertThat(runWith("key", "disk:slow"))
                 .contains("VIOLATED: one order for a seat")
-                .containsPattern("overlapped.* from SELECT box_event, and then both sent UPDATE")
+                .containsSubsequence(
+                        "No cause was tested",
+                        "FROM box_event",
+                        "FROM box_event",
+                        "INSERT box_order",
+                        "INSERT box_order")
                 .endsWith("exit code 1");
     }
 
     @Test
     void aLostAnswerChargesTwiceWithoutTheKey() throws Exception {
         assertThat(runWith("lock", "outside:lost"))
-                .contains("VIOLATED: charged once", "sent the same request again")
+                .containsSubsequence(
+                        "VIOLATED: charged once",
+                        "POST /charges",
+                        "(never received)",
+                        "POST /charges")
                 .endsWith("exit code 1");
     }
 

@@ -45,7 +45,7 @@
     return el("figure", { class: "cycle" }, el("ol", {}, members.map((o, i) => {
       const last = i === members.length - 1;
       return el("li", {},
-        el("div", { class: "transaction" }, el("b", {}, "T" + one.operations[i]), o ? " " + o.what : "", o ? el("span", { class: "muted" }, " process " + o.process) : null),
+        el("div", { class: "transaction" }, el("b", {}, "T" + one.operations[i]), o ? " " + o.what : "", o ? el("span", { class: "muted" }, " " + o.process) : null),
         el("div", { class: "step" }, el("span", { class: "arrow", "aria-hidden": "true" }, last ? "↺" : "↓"), el("span", {}, one.steps[i] + (last ? ": so it comes before T" + one.operations[0] + " again" : ""))));
     })), el("figcaption", {}, "Each must come before the next, and the last before the first, so no order exists."));
   }
@@ -53,7 +53,7 @@
   function operationsInvolved(one) {
     const nodes = one.core.some((o) => o.node), ordered = one.core.some((o) => o.place);
     return table("The operations involved, in the order they were called. The numbers are those in the picture.",
-      ["No.", "Operation", "Process", ...(nodes ? ["Through"] : []), "Called", "Answered", "Outcome", ...(ordered ? ["State after it"] : []), "In the history"],
+      ["No.", "Operation", "Called by", ...(nodes ? ["Through"] : []), "Called", "Answered", "Outcome", ...(ordered ? ["State after it"] : []), "In the history"],
       one.core.slice().sort((a, b) => a.invoked - b.invoked).map((o, i) => [
         String(i + 1), el("b", { style: "display:inline-block;min-width:11em" }, o.what), o.process, ...(nodes ? [o.node || "–"] : []), at(o.invoked, digitsFor(one)),
         o.ended === null ? "never" : at(o.ended, digitsFor(one)) + " (" + span(o.ended - o.invoked) + ")",
@@ -192,7 +192,7 @@
     const body = svg("g", {});
     function laneHead(process, node, height, main) {
       body.append(svg("line", { x1: 0, x2: width, y1: y, y2: y, stroke: color("grid") }));
-      body.append(svg("text", { x: 14, y: y + height / 2 + (main && node ? -2 : 4), "font-size": main ? 13.5 : 11.5, "font-weight": main ? 650 : 400, fill: main ? color("ink") : color("muted") }, fit((narrow ? "p " : "process ") + process, gutter - 22, 13.5, 650)));
+      body.append(svg("text", { x: 14, y: y + height / 2 + (main && node ? -2 : 4), "font-size": main ? 13.5 : 11.5, "font-weight": main ? 650 : 400, fill: main ? color("ink") : color("muted") }, fit(narrow ? process.replace(/^(.)\w+/, "$1") : process, gutter - 22, 13.5, 650)));
       if (main && node) body.append(svg("text", { class: "small", x: 14, y: y + height / 2 + 13 }, fit((narrow ? "" : "through ") + node, gutter - 22, 11.5)));
     }
     function thinBars(process, center) {

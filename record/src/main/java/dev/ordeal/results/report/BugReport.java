@@ -1,0 +1,153 @@
+package dev.ordeal.results.report;
+
+import dev.ordeal.checker.OffendingRows;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.results.record.RecordedExchange;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.record.Secrets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// A violation as Markdown for a bug tracker, `finding.md`. Its reader needs neither Ordeal nor the other files of the run.
+final class BugReport {
+    private static final int MAX_TITLE = 140;
+    private static final int MAX_CALLS = 20;
+
+    private final ReportedRun run;
+    private final FindingCard card;
+    private final List<String> paragraphs = new ArrayList<>();
+
+    private BugReport(ReportedRun run, FindingCard card) {
+        this.run = run;
+        this.card = card;
+    }
+
+    static String of(ReportedRun run, FindingCard card, RunFacts facts, RunDirectory directory) {
+        BugReport report = new BugReport(run, card);
+        String system = card.system().isEmpty() ? "" : card.system() + ": ";
+        report.paragraphs.add(
+                "# "
+                        + text(
+                                Descriptions.cut(
+                                        Secrets.KNOWN.masked(system + card.sentence()),
+                                        MAX_TITLE)));
+        report.addResult();
+        report.addCause();
+        report.addRequests();
+        report.addVersions(facts, directory);
+        return Secrets.KNOWN.withoutKnownValues(String.join("\n\n", report.paragraphs)) + "\n";
+    }
+
+    /// Secrets are masked first, because an escape within one would hide it.
+    private static String text(String text) {
+        return Markdown.text(Secrets.KNOWN.masked(text));
+    }
+
+    private static String sentence(String sentence) {
+        return Markdown.sentence(Secrets.KNOWN.masked(sentence));
+    }
+
+    private static List<String> masked(List<String> texts) {
+        return texts.stream().map(Secrets.KNOWN::masked).toList();
+    }
+
+    private void addBlock(String heading, String language, List<String> lines) {
+        if (!lines.isEmpty()) {
+            paragraphs.add(heading);
+            paragraphs.add(Markdown.block(language, masked(lines)));
+        }
+    }
+
+    private void addResult() {
+        String check = "\"" + run.judgement().violated().getFirst().check() + "\"";
+        OffendingRows rows = FindingCard.evidence(run).rows();
+        paragraphs.add(
+                "**Expected:** "
+                        + text(
+                                rows == null
+                                        ? "the check " + check + " holds."
+                                        : rows.expected() + " in the check " + check + "."));
+        paragraphs.add("**Seen:** " + text(card.sentence()));
+        RowTable table = card.table();
+        if (table != null) {
+            paragraphs.add(
+                    Markdown.table(
+                            masked(table.columns()),
+                            table.rows().stream().map(BugReport::masked).toList()));
+            if (table.more() > 0) {
+                paragraphs.add("And " + table.more() + " more.");
+            }
+        }
+        List<String> reads =
+                run.calls().stream()
+                        .filter(call -> run.isFromClient(call) && call.is(RecordedExchange::isRead))
+                        .filter(call ->
+                                call.operation() >= 0
+                                        && FindingCard.evidence(run)
+                                                .operations()
+                                                .contains(call.operation()))
+                        .filter(call ->
+                                run.history().f(call.operation()).startsWith(Operation.OF_CHECK))
+                        .map(ServiceCall::request)
+                        .distinct()
+                        .toList();
+        addBlock("The check sent:", "", reads);
+    }
+
+    private void addCause() {
+        Cause cause = card.cause();
+        paragraphs.add(cause.claim().isEmpty() ? "## What happened" : "## Cause");
+        if (!cause.claim().isEmpty()) {
+            paragraphs.add(sentence(cause.claim()));
+        }
+        if (!cause.basis().isEmpty()) {
+            paragraphs.add(text(cause.basis()));
+        }
+        cause.observations().forEach(observation -> paragraphs.add(sentence(observation)));
+        paragraphs.add(text(cause.lead()));
+        if (!cause.faults().isEmpty()) {
+            paragraphs.add(
+                    cause.faults().stream()
+                            .map(fault -> "- " + text(fault))
+                            .collect(Collectors.joining("\n")));
+        }
+        run.requestLanes()
+                .ifPresentOrElse(
+                        lanes ->
+                                addBlock(
+                                        "The calls, in the order of time:",
+                                        "",
+                                        lanes.lines(MAX_CALLS)),
+                        () ->
+                                addBlock(
+                                        "In the order of time:",
+                                        "",
+                                        run.telling().map(Story::course).orElse(List.of())));
+        addBlock("Logged at that time:", "", cause.logs());
+    }
+
+    private void addRequests() {
+        List<String> commands = new CurlCommands(run).of(run.suspects());
+        if (!commands.isEmpty()) {
+            addBlock("## Requests", "sh", commands);
+            paragraphs.add(
+                    "Add the cookies or headers of a logged-in user, which are not recorded, and use the ids that your own responses return."
+                            + " `***` stands for a secret.");
+        }
+    }
+
+    private void addVersions(RunFacts facts, RunDirectory directory) {
+        paragraphs.add("## Versions");
+        List<String> versions = new ArrayList<>();
+        directory
+                .versions()
+                .forEach((name, version) -> versions.add("- " + text(name + ": " + version)));
+        versions.add(
+                facts.isInVirtualTime()
+                        ? "- The programs ran unchanged, with a simulated clock, network and disk."
+                        : "- Cluster: " + text(RunFacts.clusterWord(facts.cluster())));
+        paragraphs.add(String.join("\n", versions));
+    }
+}

@@ -1,0 +1,95 @@
+package dev.ordeal.results.report;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.OffendingRows;
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.record.StoredJson;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// What the first screen of a report shows of a violation. The page of a search draws the same from the run's `finding.json`.
+///
+/// @param sentence without the rows that the table has
+/// @param table the offending rows; without traced calls, the operations of the evidence
+record FindingCard(
+        String system,
+        String sentence,
+        @Nullable RowTable table,
+        Cause cause,
+        RequestLanes.@Nullable Page requests) {
+    private static final int MAX_OPERATIONS = 4;
+
+    static Optional<FindingCard> of(ReportedRun run) {
+        return run.cause()
+                .map(cause ->
+                        new FindingCard(
+                                run.facts().map(RunFacts::system).orElse(""),
+                                sentence(run),
+                                RowTable.of(evidence(run)).or(() -> operations(run)).orElse(null),
+                                cause,
+                                run.requestLanes()
+                                        .map(lanes -> lanes.page().withoutFolded())
+                                        .orElse(null)));
+    }
+
+    static Evidence evidence(ReportedRun run) {
+        return Findings.evidence(run.judgement().violated().getFirst()).getFirst();
+    }
+
+    /// The verdict's sentence, in which a count stands for the rows that it quotes.
+    static String sentence(ReportedRun run) {
+        String headline = Findings.headline(run.judgement());
+        if (run.cause().isEmpty()) {
+            return headline;
+        }
+        Evidence evidence = evidence(run);
+        return headline.replace(
+                evidence.sentence(), sentence(run.judgement().violated().getFirst(), evidence));
+    }
+
+    static String sentence(Finding finding, Evidence evidence) {
+        OffendingRows rows = evidence.rows();
+        return rows == null
+                ? evidence.sentence()
+                : Printable.line(finding.check() + ": " + rows.seen());
+    }
+
+    private static Optional<RowTable> operations(ReportedRun run) {
+        List<Integer> indexes = evidence(run).operations().stream().distinct().sorted().toList();
+        if (indexes.isEmpty() || run.requestLanes().isPresent()) {
+            return Optional.empty();
+        }
+        int skipped = Math.max(0, indexes.size() - MAX_OPERATIONS);
+        return Optional.of(
+                new RowTable(
+                        List.of("called", "node", "operation", "outcome"),
+                        indexes.stream()
+                                .skip(skipped)
+                                .map(run.history()::operation)
+                                .map(operation ->
+                                        List.of(
+                                                Descriptions.at(operation.invokedNanos()),
+                                                Objects.toString(operation.node(), ""),
+                                                "#"
+                                                        + operation.index()
+                                                        + " "
+                                                        + Descriptions.what(operation),
+                                                Descriptions.outcome(operation)))
+                                .toList(),
+                        skipped));
+    }
+
+    void write(RunDirectory directory) throws JsonProcessingException {
+        StoredJson.write(
+                directory.findingCard(),
+                StoredJson.JSON.readTree(
+                        Secrets.KNOWN.maskedJson(StoredJson.JSON.writeValueAsString(this))));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.ordeal.results.report;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.OffendingRows;
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.record.StoredJson;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The rows that violate a check, as a small table.
+///
+/// @param more how many further rows there are
+record RowTable(List<String> columns, List<List<String>> rows, int more) {
+    private static final int MAX_ROWS = 3;
+    private static final int MAX_COLUMNS = 8;
+    private static final int MAX_CELL = 60;
+
+    static Optional<RowTable> of(Evidence evidence) {
+        OffendingRows offending = evidence.rows();
+        List<JsonNode> rows = PageData.first(rowsOf(evidence), MAX_ROWS);
+        if (offending == null || rows.isEmpty()) {
+            return Optional.empty();
+        }
+        int more = offending.count() - rows.size();
+        if (!rows.stream().allMatch(row -> row.isObject() && !row.isEmpty())) {
+            return Optional.of(
+                    new RowTable(
+                            List.of("value"),
+                            rows.stream().map(row -> List.of(cell(row))).toList(),
+                            more));
+        }
+        List<String> columns =
+                rows.stream()
+                        .flatMap(JsonNode::propertyStream)
+                        .map(Map.Entry::getKey)
+                        .distinct()
+                        .limit(MAX_COLUMNS)
+                        .toList();
+        return Optional.of(
+                new RowTable(
+                        columns.stream().map(Printable::line).toList(),
+                        rows.stream()
+                                .map(row ->
+                                        columns.stream()
+                                                .map(row::path)
+                                                .map(RowTable::cell)
+                                                .toList())
+                                .toList(),
+                        more));
+    }
+
+    /// With their secrets masked, as the recorded requests are. In a table, a cell would lack the name that shows it to be one.
+    static List<JsonNode> rowsOf(Evidence evidence) {
+        OffendingRows offending = evidence.rows();
+        return offending == null
+                ? List.of()
+                : offending.first().stream().map(RowTable::parsed).toList();
+    }
+
+    private static JsonNode parsed(String row) {
+        String masked = Secrets.KNOWN.masked(row);
+        try {
+            return StoredJson.JSON.readTree(masked);
+        } catch (JsonProcessingException e) {
+            // A masked number is no JSON.
+            return TextNode.valueOf(masked);
+        }
+    }
+
+    private static String cell(JsonNode value) {
+        return Descriptions.cut(
+                Printable.line(value.isContainerNode() ? value.toString() : value.asText()),
+                MAX_CELL);
+    }
+}
