@@ -23,7 +23,13 @@ final class SearchText {
     private SearchText() {}
 
     static String hours(long nanos) {
-        return String.format(Locale.ROOT, "%.2f virtual hours", nanos / 3.6e12);
+        double seconds = nanos / 1e9;
+        if (seconds >= 3_600) {
+            return String.format(Locale.ROOT, "%.1f virtual hours", seconds / 3_600);
+        }
+        return seconds >= 120
+                ? Math.round(seconds / 60) + " virtual minutes"
+                : String.format(Locale.ROOT, "%.1f virtual seconds", seconds);
     }
 
     static void print(SearchSummary summary, PrintWriter out) {
