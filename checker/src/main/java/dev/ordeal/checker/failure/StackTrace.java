@@ -69,6 +69,11 @@ public final class StackTrace {
         return endLine;
     }
 
+    /// `KeyError: 'id'`
+    public String headline() {
+        return message.isEmpty() ? error : error + ": " + message;
+    }
+
     /// Whether the line with this index is part of the trace, or announces it.
     public boolean belongsTo(int line) {
         return line >= firstLine - 1 && line < endLine;

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster;
 
+import dev.ordeal.checker.failure.StackTrace;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,6 +26,7 @@ final class LastWords {
                     "(?i)\\b(exiting|shutting down|shut down|shutdown|stopped|exit code)\\b");
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
     private static final Pattern CARET = Pattern.compile("\\s*\\^+\\s*");
+    private static final Pattern END_OF_BOX = Pattern.compile(" +\\+-+");
     private static final String CAUSED_BY = "Caused by: ";
     private static final String TRACEBACK = "Traceback (";
 
@@ -62,7 +64,7 @@ final class LastWords {
     ///
     /// @param recent so many of the last lines were written without a long silence between them
     String reason(int recent) {
-        return uncaughtInNodeJs().orElseGet(() -> firstError(recent));
+        return uncaughtInNodeJs().or(this::ofPythonGroup).orElseGet(() -> firstError(recent));
     }
 
     /// Node.js marks the statement that threw with a caret, prints the error below it, and ends with its own version.
@@ -78,6 +80,17 @@ final class LastWords {
         return belowCaret.size() == lines.size()
                 ? Optional.empty()
                 : belowCaret.stream().filter(line -> !line.isBlank()).findFirst();
+    }
+
+    /// Python prints an exception group in a box, of which all lines are indented.
+    private Optional<String> ofPythonGroup() {
+        if (lines.isEmpty() || !END_OF_BOX.matcher(lines.getLast()).matches()) {
+            return Optional.empty();
+        }
+        return StackTrace.allIn(lines).reversed().stream()
+                .findFirst()
+                .filter(trace -> trace.belongsTo(lines.size() - 1))
+                .map(StackTrace::headline);
     }
 
     private String firstError(int recent) {

@@ -37,6 +37,23 @@ final class LastWordsTest {
     }
 
     @Test
+    void anExceptionGroupIsToldByItsFirstException() {
+        String log =
+                """
+                listening
+                  + Exception Group Traceback (most recent call last):
+                  |   File "app.py", line 9, in main
+                  | ExceptionGroup: unhandled errors in a TaskGroup (1 sub-exception)
+                  +-+---------------- 1 ----------------
+                    | Traceback (most recent call last):
+                    |   File "app.py", line 5, in charge
+                    | KeyError: 'order 7'
+                    +------------------------------------
+                """;
+        assertThat(reason(log)).isEqualTo("KeyError: 'order 7'");
+    }
+
+    @Test
     void pythonNamesItsExceptionUnderTheTrace() {
         String trace =
                 """
