@@ -25,8 +25,8 @@ case $1 in
   mongodb)
     exec mongod --dbpath /data --bind_ip_all ;;
   rabbitmq)
-    # RabbitMQ 3.10 does not sync new DETS files, and does not start if a power failure has left one empty. These have no messages of
-    # classic queues.
+    # RabbitMQ 3.10 does not start if a power failure has left a DETS file empty. After a crash, Erlang repairs such a file by renaming an
+    # unsynced copy over it, which is only safe with ext4's auto_da_alloc. These files have no messages of classic queues.
     rm -rf db/*/{quorum,coordination} db/*/msg_stores/vhosts/*/recovery.dets
     export RABBITMQ_MNESIA_BASE=/data/db RABBITMQ_LOG_BASE=/tmp RABBITMQ_LOGS=- RABBITMQ_DEFAULT_USER=app RABBITMQ_DEFAULT_PASS=app
     exec /usr/lib/rabbitmq/bin/rabbitmq-server ;;
