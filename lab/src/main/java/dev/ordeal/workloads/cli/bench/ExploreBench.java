@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -87,7 +88,7 @@ final class ExploreBench extends OrdealCommand {
         if (baseline != null) {
             out().printf(
                             Locale.ROOT,
-                            "%.2f times the tries of %s (geometric mean)%n",
+                            "%.2f times the work of %s (geometric mean)%n",
                             counts.ratioTo(baseline),
                             against);
             problems.addAll(counts.lossesSince(baseline));
@@ -116,8 +117,20 @@ final class ExploreBench extends OrdealCommand {
 
     private TryCounts measure(Map<String, BenchmarkProgram> bugs, @Nullable TryCounts baseline)
             throws IOException, InterruptedException {
-        TryCounts counts = new TryCounts(seeds, maxTries, new LinkedHashMap<>());
-        Table table = new Table("bug", "tries for each seed", "s of CPU", "tries before");
+        TryCounts counts =
+                new TryCounts(
+                        seeds,
+                        maxTries,
+                        baseline == null ? Map.of() : baseline.lowerLimits(),
+                        new LinkedHashMap<>(),
+                        new LinkedHashMap<>());
+        Table table =
+                new Table(
+                        "bug",
+                        "tries for each seed",
+                        "thousand system calls",
+                        "s of CPU",
+                        "tries before");
         Path work = Files.createTempDirectory("ordeal-bench");
         try {
             for (Map.Entry<String, BenchmarkProgram> entry : bugs.entrySet()) {
@@ -125,21 +138,27 @@ final class ExploreBench extends OrdealCommand {
                 ExploreCommand explore =
                         explore(entry.getValue(), bug.substring(bug.indexOf('/') + 1), work);
                 List<Integer> tries = new ArrayList<>();
+                List<Long> syscalls = new ArrayList<>();
                 List<String> seconds = new ArrayList<>();
                 for (int seed = 1; seed <= seeds; seed++) {
                     ProcessorTime before = ProcessorTime.used();
-                    tries.add(
-                            FirstViolation.triesTo(explore.space(seed), maxTries)
-                                    .orElse(maxTries + 1));
+                    FirstViolation.Cost cost =
+                            FirstViolation.measure(explore.space(seed), counts.limit(bug));
+                    tries.add(cost.tries().orElse(counts.limit(bug) + 1));
+                    syscalls.add(cost.syscalls());
                     seconds.add(
                             Long.toString(
                                     Math.round(ProcessorTime.used().since(before).seconds())));
                 }
                 counts.tries().put(bug, tries);
+                counts.syscalls().put(bug, syscalls);
                 err().println(bug + ": " + counts.inWords(bug));
                 table.row(
                         bug,
                         counts.inWords(bug),
+                        syscalls.stream()
+                                .map(calls -> Long.toString(calls / 1_000))
+                                .collect(Collectors.joining(" ")),
                         String.join(" ", seconds),
                         baseline == null ? "" : baseline.inWords(bug));
             }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class TryCountsTest {
     private static TryCounts counts(String bug, Integer... tries) {
-        return new TryCounts(tries.length, 100, Map.of(bug, List.of(tries)));
+        return new TryCounts(tries.length, 100, Map.of(), Map.of(bug, List.of(tries)), Map.of());
     }
 
     @Test
@@ -18,6 +18,25 @@ final class TryCountsTest {
         assertThat(counts("raft/a", 30, 90).lossesSince(baseline)).hasSize(1);
         assertThat(counts("raft/a", 101, 101).lossesSince(counts("raft/a", 90, 90)))
                 .containsExactly("raft/a was found with every seed, and now with none");
+    }
+
+    @Test
+    void fewerButLargerTriesAreALossToo() {
+        TryCounts baseline =
+                new TryCounts(
+                        1,
+                        100,
+                        Map.of(),
+                        Map.of("app/a", List.of(8)),
+                        Map.of("app/a", List.of(1_000L)));
+        TryCounts larger =
+                new TryCounts(
+                        1,
+                        100,
+                        Map.of(),
+                        Map.of("app/a", List.of(2)),
+                        Map.of("app/a", List.of(3_000L)));
+        assertThat(larger.lossesSince(baseline)).hasSize(1);
     }
 
     @Test

@@ -5,16 +5,23 @@ import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Measures the guided search. It makes the tries of an [Exploration], without a journal, a triage or a record.
 public final class FirstViolation {
     private FirstViolation() {}
 
-    /// The number of tries up to and including the first violated one; empty if there is none.
+    /// What a search has spent.
+    ///
+    /// @param tries up to and including the first violated one; empty if there is none
+    public record Cost(OptionalInt tries, long syscalls) {}
+
+    /// Searches until a try is violated.
     ///
     /// @throws ClusterException if the system does not run at all
-    public static OptionalInt triesTo(Space space, int maxTries) throws InterruptedException {
+    public static Cost measure(Space space, int maxTries) throws InterruptedException {
         GuidedPlans plans = new GuidedPlans(space);
+        AtomicLong syscalls = new AtomicLong();
         AtomicBoolean isFound = new AtomicBoolean();
         new Search(space.base().cluster())
                 .atMost(maxTries)
@@ -27,9 +34,12 @@ public final class FirstViolation {
                                 throw new ClusterException(seen.sentence());
                             }
                             plans.learn(plans.delta(seen));
+                            syscalls.addAndGet(result.syscalls().total());
                             isFound.set(seen.result() == ExitCode.VIOLATED);
                             return !isFound.get();
                         });
-        return isFound.get() ? OptionalInt.of(plans.tries()) : OptionalInt.empty();
+        return new Cost(
+                isFound.get() ? OptionalInt.of(plans.tries()) : OptionalInt.empty(),
+                syscalls.get());
     }
 }
