@@ -43,7 +43,10 @@ public final class Retest {
     }
 
     /// The answer, in one line for the user, and the recorded run if there is a violation.
-    public record Result(Answer answer, int tries, String sentence, Optional<Confirmed> finding) {
+    ///
+    /// @param syscalls of the programs in all tries; 0 unless they ran in virtual time
+    public record Result(
+            Answer answer, int tries, long syscalls, String sentence, Optional<Confirmed> finding) {
         public ExitCode exitCode() {
             return switch (answer) {
                 case STILL_THERE, OTHER_VIOLATION -> ExitCode.VIOLATED;

@@ -29,6 +29,7 @@ final class RetestTally {
     private final Set<String> injectedFaults = new HashSet<>();
     private int tries;
     private int valid;
+    private long syscalls;
 
     /// The tries that tested the expected check, or all checks if none is expected.
     private int tested;
@@ -57,6 +58,7 @@ final class RetestTally {
 
     void count(Try run) {
         tries++;
+        syscalls += run.outcome().trace().syscalls().total();
         failuresInARow = run.result() == ExitCode.FAILED ? failuresInARow + 1 : 0;
         Judgement judgement = run.outcome().judgement();
         if (doubt == null) {
@@ -139,6 +141,7 @@ final class RetestTally {
                     new Retest.Result(
                             Answer.NOT_FOUND,
                             tries,
+                            syscalls,
                             "VALID: not found again in "
                                     + triesInWords()
                                     + (tested == tries
@@ -156,6 +159,7 @@ final class RetestTally {
             return new Retest.Result(
                     Answer.STILL_THERE,
                     tries,
+                    syscalls,
                     "VIOLATED: still there, in " + where + ": " + sentence(expected),
                     Optional.of(expected));
         }
@@ -163,6 +167,7 @@ final class RetestTally {
         return new Retest.Result(
                 Answer.OTHER_VIOLATION,
                 tries,
+                syscalls,
                 "VIOLATED: another violation, not the expected one: " + sentence(found),
                 Optional.of(found));
     }
@@ -171,6 +176,7 @@ final class RetestTally {
         return new Retest.Result(
                 Answer.COULD_NOT_TELL,
                 tries,
+                syscalls,
                 "UNDECIDED: could not tell: " + why,
                 Optional.empty());
     }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,9 @@ public final class RetestCommand extends OrdealCommand {
                         options.retest(finding.getValue(), results.folder(), cancellation, out());
                 result.finding()
                         .ifPresent(found -> out().println("report: " + found.judged().report()));
+                if (result.syscalls() > 0) {
+                    out().printf(Locale.ROOT, "system calls: %,d%n", result.syscalls());
+                }
                 out().println(result.sentence());
                 codes.add(result.exitCode());
                 summary.append(
