@@ -113,7 +113,7 @@ record ExploredRuns(
         Path corpus = command.corpusFile(space, shard, results);
         Path directory = command.journalDirectory(space, results);
         SearchSummary summary;
-        try (Journal journal = Journal.begin(directory, space.base(), corpus)) {
+        try (Journal journal = Journal.begin(directory, space.base(), shard, corpus)) {
             Exploration exploration =
                     new Exploration(space, journal, results, violations.known(), listener);
             summary =

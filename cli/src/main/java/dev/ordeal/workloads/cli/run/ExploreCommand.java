@@ -152,7 +152,7 @@ public final class ExploreCommand extends OrdealCommand {
                         "--known: a bug id must be ten hexadecimal digits, not \"%s\"",
                         id));
         long chosen = seed == null ? new SecureRandom().nextInt(1_000_000_000) : seed;
-        // Shards share nothing, so each is a search with a seed of its own.
+        // Shards do not communicate: each has a seed of its own, and its part of the episodes.
         Space space =
                 space(
                         shard.of(
@@ -240,7 +240,7 @@ public final class ExploreCommand extends OrdealCommand {
         return WrongArgument.ifRefused(() ->
                 resumes
                         ? Journal.resume(directory, space.base(), record.messages()::println)
-                        : Journal.begin(directory, space.base(), null));
+                        : Journal.begin(directory, space.base(), shard.orWhole(), null));
     }
 
     /// Adds the rules of these options to a stored plan, which may be too old to have any, and gives it the date of the description.

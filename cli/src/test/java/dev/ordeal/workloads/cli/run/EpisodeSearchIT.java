@@ -2,8 +2,14 @@ package dev.ordeal.workloads.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.site.SearchPage;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +43,35 @@ final class EpisodeSearchIT {
                         "did not recover from kill one:store",
                         "worker no longer gets to \"call POST /send\"")
                 .containsPattern("First pass: (\\d+) of \\1 done");
+    }
+
+    @Test
+    void shardsDivideTheEpisodesAndANightContinuesWithThoseThatAreLeft() throws IOException {
+        DescribedService service = Lists.in(directory, "none");
+        Files.writeString(
+                directory.resolve("suite.yaml"),
+                "undecided_percent: 100\ncampaigns: {search: {explore: operations, system: %s/ordeal.yaml, faults: 'hold,kill', runs: 2}}"
+                        .formatted(directory));
+        Set<String> tried = new HashSet<>();
+        for (String date : List.of("2027-03-01", "2027-03-02")) {
+            for (int shard = 1; shard <= 2; shard++) {
+                service.ordeal(
+                        0,
+                        "nightly DIR/suite.yaml --revision r --date %s --shard %s/2 --results DIR/shard-%2$s"
+                                .formatted(date, shard));
+            }
+            assertThat(service.ordeal(0, "merge DIR/shard-1 DIR/shard-2 --results DIR/" + date))
+                    .containsOnlyOnce("Combinations of service");
+            List<SearchPage.Cell> cells =
+                    SearchPage.read(Folders.list(directory.resolve(date + "/searches")).getFirst())
+                            .orElseThrow()
+                            .grid();
+            assertThat(cells)
+                    .filteredOn(cell -> cell.tries() > 0)
+                    .isNotEmpty()
+                    .allMatch(cell -> cell.tries() == 1)
+                    .allMatch(cell -> tried.add(cell.service() + cell.event() + cell.fault()));
+        }
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -132,10 +133,16 @@ final class JournalTest {
                                 5,
                                 new Planner(space()).draw(0))));
         Path file = directory.resolve("corpus.json.gz");
-        CorpusFile.write(file, corpus, space());
+        CorpusFile.write(
+                file,
+                corpus,
+                Map.of("web|call COMMIT|kill", 1, "web|call COMMIT|pause", 0),
+                space());
 
         Corpus next = new Corpus();
-        assertThat(CorpusFile.load(file, next, space())).endsWith("1 plan");
+        assertThat(CorpusFile.load(file, next, space()))
+                .endsWith("1 plan, and 1 combination that earlier searches have tried");
+        assertThat(CorpusFile.finishedIn(file)).hasSize(2);
         assertThat(next.rarestPlans(9)).isEqualTo(corpus.rarestPlans(9));
 
         ExploredStore.in(directory, "tolerates: {kill: false}");

@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.search.guided;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
@@ -18,14 +20,20 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /// The best plans of a search, from which a later search starts. They are not run again, only mutated, so they cost no tries.
 ///
 /// @param description the fingerprint of the system's description. With another one, the plans may have faults or settings that it forbids
-record CorpusFile(int formatVersion, String description, List<StoredPlan> plans) {
-    private static final int VERSION = 1;
+/// @param finished by the id of an experiment, how often searches have finished it, whatever their description was; version 1 had none
+record CorpusFile(
+        int formatVersion,
+        String description,
+        List<StoredPlan> plans,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Integer> finished) {
+    private static final int VERSION = 2;
     private static final int MAX_PLANS = 60;
 
     record StoredPlan(String plan, long endNanos, List<StoredFeature> features) {}
@@ -33,7 +41,7 @@ record CorpusFile(int formatVersion, String description, List<StoredPlan> plans)
     /// @param tries how many tries have shown it since, in all searches
     record StoredFeature(Feature feature, long atNanos, int tries) {}
 
-    static void write(Path file, Corpus corpus, Space space) {
+    static void write(Path file, Corpus corpus, Map<String, Integer> finished, Space space) {
         List<StoredPlan> plans = new ArrayList<>();
         for (List<Corpus.Entry> entries : corpus.rarestPlans(MAX_PLANS)) {
             Candidate plan = entries.getFirst().plan();
@@ -58,7 +66,10 @@ record CorpusFile(int formatVersion, String description, List<StoredPlan> plans)
                 StoredJson.JSON.writeValue(
                         out,
                         new CorpusFile(
-                                VERSION, ProgramFingerprints.ofDescription(space.base()), plans));
+                                VERSION,
+                                ProgramFingerprints.ofDescription(space.base()),
+                                plans,
+                                finished));
             }
             Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
@@ -66,19 +77,41 @@ record CorpusFile(int formatVersion, String description, List<StoredPlan> plans)
         }
     }
 
+    /// Empty if there is no such file, or [#load] cannot use it either.
+    static Map<String, Integer> finishedIn(Path file) {
+        try {
+            CorpusFile stored = read(file);
+            return stored.formatVersion > VERSION ? Map.of() : stored.finished;
+        } catch (IOException e) {
+            return Map.of();
+        }
+    }
+
+    private static CorpusFile read(Path file) throws IOException {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+            return StoredJson.JSON.readValue(in, CorpusFile.class);
+        }
+    }
+
     /// Adds the stored plans to a corpus, and returns a note for the user. A search is sound without them, so this never fails.
     static String load(Path file, Corpus corpus, Space space) {
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-            CorpusFile stored = StoredJson.JSON.readValue(in, CorpusFile.class);
+        try {
+            CorpusFile stored = read(file);
             if (stored.formatVersion > VERSION) {
                 return "the corpus of the last search is not used, because a newer Ordeal wrote it";
             }
             if (!stored.description.equals(ProgramFingerprints.ofDescription(space.base()))) {
                 return "the corpus of the last search is not used, because the description has changed";
             }
+            long tried = stored.finished.values().stream().filter(count -> count > 0).count();
             long added = stored.plans.stream().filter(plan -> add(plan, corpus, space)).count();
             return "starting from the corpus of the last search: "
-                    + Descriptions.many(added, "plan");
+                    + Descriptions.many(added, "plan")
+                    + (tried == 0
+                            ? ""
+                            : ", and "
+                                    + Descriptions.many(tried, "combination")
+                                    + " that earlier searches have tried");
         } catch (IOException e) {
             return "the corpus of the last search cannot be read: "
                     + Failure.oneLine(String.valueOf(e.getMessage()));

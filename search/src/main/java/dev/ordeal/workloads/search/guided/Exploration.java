@@ -11,6 +11,7 @@ import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.search.application.Measurements;
+import dev.ordeal.workloads.search.application.Passes;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.ProcessorTime;
 import dev.ordeal.workloads.triage.BugId;
@@ -86,12 +87,12 @@ public final class Exploration {
     /// @param results gets the records of findings
     public Exploration(
             Space space, Journal journal, Path results, KnownBugs known, Listener listener) {
-        this.space = space;
+        this.space = space.withShare(journal.share());
         this.journal = journal;
         this.results = results;
         this.known = known;
         this.listener = listener;
-        plans = new GuidedPlans(space);
+        plans = new GuidedPlans(this.space);
         page = SearchPageWriter.resuming(journal.directory(), results);
         if (Files.exists(journal.initialCorpus())) {
             listener.note(CorpusFile.load(journal.initialCorpus(), plans.planner.corpus, space));
@@ -168,10 +169,14 @@ public final class Exploration {
         }
     }
 
-    /// Stores the best plans for [a later search][Journal#begin]. Call it after [#run].
+    /// Stores the best plans, and how far the passes have come, for [a later search][Journal#begin]. Call it after [#run].
     public void saveCorpus(Path file) {
         plans.endGeneration();
-        CorpusFile.write(file, plans.planner.corpus, space);
+        CorpusFile.write(
+                file,
+                plans.planner.corpus,
+                plans.passes().map(Passes::finishedCounts).orElse(space.share().earlier()),
+                space);
     }
 
     /// Ends the search soon, from any thread. A violation that was found is still recorded; without one, the search is undecided.

@@ -11,9 +11,11 @@ import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.virtual.world.SyscallCounter;
+import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.application.Share;
 import dev.ordeal.workloads.session.ProgramFingerprints;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class Journal implements AutoCloseable {
     private static final String TRIES = "tries.jsonl";
     private static final String LOCK = "lock";
+    private static final String SHARE = "share.json";
 
     /// The version of the format, and the fingerprints of the programs. Version 1 did not have this file.
     private static final String HEADER = "search.json";
@@ -70,11 +73,16 @@ public final class Journal implements AutoCloseable {
         return Files.exists(directory.resolve(TRIES));
     }
 
+    /// Begins a search that has no shards.
+    public static Journal begin(Path directory, RunSpec spec, @Nullable Path corpus) {
+        return begin(directory, spec, Shard.WHOLE, corpus);
+    }
+
     /// Begins a search, and forgets an earlier one in that directory.
     ///
     /// @param corpus a [CorpusFile] to start from, which need not exist; null: none
     /// @throws RecordException if that search is still running
-    public static Journal begin(Path directory, RunSpec spec, @Nullable Path corpus) {
+    public static Journal begin(Path directory, RunSpec spec, Shard shard, @Nullable Path corpus) {
         Journal journal = new Journal(directory, spec);
         try {
             for (Path old : Folders.list(directory)) {
@@ -86,6 +94,14 @@ public final class Journal implements AutoCloseable {
                 Files.copy(corpus, journal.initialCorpus());
             }
             journal.writeHeader();
+            Share share =
+                    new Share(
+                            shard.number() - 1,
+                            shard.of(),
+                            CorpusFile.finishedIn(journal.initialCorpus()));
+            if (!share.equals(Share.ALL)) {
+                StoredJson.write(directory.resolve(SHARE), share);
+            }
             Files.createFile(journal.file());
             return journal;
         } catch (IOException e) {
@@ -163,11 +179,16 @@ public final class Journal implements AutoCloseable {
         StoredJson.write(directory.resolve(HEADER), programs);
     }
 
-    /// A copy of the corpus that the search started from, so that it draws the same plans when it is resumed.
     Path directory() {
         return directory;
     }
 
+    /// The experiments that were left to the search when it began.
+    Share share() {
+        return StoredJson.find(directory.resolve(SHARE), Share.class).orElse(Share.ALL);
+    }
+
+    /// A copy of the corpus that the search started from, so that it draws the same plans when it is resumed.
     Path initialCorpus() {
         return directory.resolve("initial-corpus.json.gz");
     }
