@@ -34,6 +34,10 @@ database: {service: db, port: 5432}
 operations:
   order: {http: "POST /orders/{value}", weight: 2, twice: always, keep: {id: {json: /id}}}
   audit: {at: end, steps: [{http: GET /orders, result: /items, decode: base64}]}
+  upload:
+    steps:
+      - {http: POST /files, multipart: {note: {data: text, filename: a.txt}}, compression: gzip, redirects: 2}
+      - {http: POST /graphql, graphql: {query: "{files {id}}"}, pages: {offset: skip, max: 5}, retry: 3}
 outside:
   pay.example.com: {charges: {http: POST /charges, status: 201}}
 checks:

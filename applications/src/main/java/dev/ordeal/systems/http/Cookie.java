@@ -88,7 +88,7 @@ record Cookie(String name, String value, String path, @Nullable Instant expiry) 
     }
 
     /// Section 5.1.1: each token is the first of the missing fields whose form it has.
-    private static Optional<Instant> date(String text) {
+    static Optional<Instant> date(String text) {
         Map<DateField, String> fields = new EnumMap<>(DateField.class);
         for (String token : DELIMITERS.split(text.toLowerCase(Locale.ROOT), -1)) {
             for (DateField field : DateField.values()) {

@@ -35,6 +35,12 @@ public final class Http {
     /// @return the body of a response with a status from 200 to 299; empty for another status
     /// @throws IllegalArgumentException if that is no address of HTTP
     public static Optional<String> probe(URI url, Duration timeout) throws IOException {
+        return probe(url, "", timeout);
+    }
+
+    /// The same with a `Host` header for plain HTTP, unless that is empty.
+    public static Optional<String> probe(URI url, String host, Duration timeout)
+            throws IOException {
         if (!"http".equalsIgnoreCase(url.getScheme()) || url.getHost() == null) {
             HttpResponse<String> response =
                     send(HttpRequest.newBuilder(url), BodyHandlers.ofString(), timeout);
@@ -44,7 +50,7 @@ public final class Http {
         String path = ascii.getRawPath().isEmpty() ? "/" : ascii.getRawPath();
         String query = ascii.getRawQuery() == null ? "" : "?" + ascii.getRawQuery();
         Address server = new Address(url.getHost(), url.getPort() < 0 ? 80 : url.getPort());
-        return new JsonApi(server).textIfSuccessful(path + query, timeout);
+        return new JsonApi(server).textIfSuccessful(path + query, host, timeout);
     }
 
     /// Sends a request, and returns the response with its complete body.

@@ -59,10 +59,17 @@ final class HttpConnection implements AutoCloseable {
     /// Sends a request, and reads the head of its response.
     ///
     /// @param json the body; empty: there is none
+    /// @param host the header `Host`; empty: the server's address
     /// @throws HttpTimeoutException after the deadline, here or when the body is read
-    Response ask(String method, String path, byte[] json, long deadlineNanos) throws IOException {
-        Map<String, String> headers =
-                json.length == 0 ? Map.of() : Map.of("Content-Type", "application/json");
+    Response ask(String method, String path, byte[] json, String host, long deadlineNanos)
+            throws IOException {
+        Map<String, String> headers = new TreeMap<>();
+        if (json.length > 0) {
+            headers.put("Content-Type", "application/json");
+        }
+        if (!host.isEmpty()) {
+            headers.put("Host", host);
+        }
         write(method, path, headers, json, deadlineNanos);
         return response(method, deadlineNanos);
     }
@@ -216,7 +223,10 @@ final class HttpConnection implements AutoCloseable {
         private void header(String line) throws IOException {
             int colon = line.indexOf(':');
             String name = line.substring(0, Math.max(colon, 0));
-            headers.put(name, line.substring(colon + 1).strip());
+            headers.merge(
+                    name,
+                    line.substring(colon + 1).strip(),
+                    (first, next) -> name.equalsIgnoreCase("Link") ? first + ", " + next : next);
             String value = line.substring(colon + 1).toLowerCase(Locale.ROOT);
             switch (name.toLowerCase(Locale.ROOT)) {
                 case "content-length" -> bytesLeft = number(value, 10);

@@ -3,31 +3,63 @@ package dev.ordeal.systems.http;
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The requests of one client to one server, one at a time. It keeps its connection, follows no redirect, and never sends a request again.
 public final class HttpSession implements AutoCloseable {
-    private static final int MOST_BYTES = 16 << 20;
-
     private final Address server;
     private volatile @Nullable HttpConnection connection;
 
     /// A request. Its path is encoded already.
-    public record Request(String method, String path, Map<String, String> headers, String body) {}
+    public record Request(String method, String path, Map<String, String> headers, Payload body) {
+        /// The same with another header, or without it if the value is null.
+        public Request with(String header, @Nullable String value) {
+            Map<String, String> changed = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+            changed.putAll(headers);
+            changed.compute(header, (name, old) -> value);
+            return new Request(method, path, changed, body);
+        }
+
+        public Request at(String otherPath) {
+            return new Request(method, otherPath, headers, body);
+        }
+    }
 
     /// A response. The names of its headers ignore case.
     ///
     /// @param isCloseDelimited whether the body had no length, so that a crash of the server looks like its end
+    /// @param undecodable what kind of body it has, if that could not be decoded; otherwise empty
     public record Response(
             int status,
             Map<String, String> headers,
             List<String> setCookies,
             String body,
-            boolean isCloseDelimited) {}
+            boolean isCloseDelimited,
+            String undecodable) {
+        /// How long a 429 or 503 asks its client to wait, at most a day; 0 if it does not say.
+        public int retryAfterSeconds() {
+            String typed = headers.getOrDefault("Retry-After", "");
+            if (typed.isEmpty() || (status != 429 && status != 503)) {
+                return 0;
+            }
+            long seconds =
+                    typed.matches("\\d{1,18}")
+                            ? Long.parseLong(typed)
+                            : Cookie.date(typed).map(this::secondsUntil).orElse(0L);
+            return Math.clamp(seconds, 0, 86_400);
+        }
+
+        /// By the server's clock, if it tells that.
+        private long secondsUntil(Instant time) {
+            Instant now = Cookie.date(headers.getOrDefault("Date", "")).orElseGet(Instant::now);
+            return Duration.between(now, time).toSeconds();
+        }
+    }
 
     /// A request that has been written.
     public interface Pending {
@@ -45,6 +77,10 @@ public final class HttpSession implements AutoCloseable {
         return begin(request, deadlineNanos).response(deadlineNanos);
     }
 
+    public Address server() {
+        return server;
+    }
+
     /// For a concurrent request to the same server.
     public HttpSession another() {
         return new HttpSession(server);
@@ -60,7 +96,7 @@ public final class HttpSession implements AutoCloseable {
                     request.method,
                     request.path,
                     request.headers,
-                    request.body.getBytes(StandardCharsets.UTF_8),
+                    request.body.bytes(),
                     deadlineNanos);
         } catch (IOException e) {
             close();
@@ -73,23 +109,35 @@ public final class HttpSession implements AutoCloseable {
             throws IOException {
         try {
             HttpConnection.Response response = open.response(request.method, deadlineNanos);
-            byte[] body = response.readNBytes(MOST_BYTES);
-            if (body.length == MOST_BYTES) {
+            byte[] body = response.readNBytes(BodyText.MAX_BYTES);
+            if (body.length == BodyText.MAX_BYTES) {
                 throw new IOException("the response has 16 MiB or more");
             }
             if (response.isLast()) {
                 close();
             }
-            return new Response(
-                    response.status,
-                    response.headers,
-                    response.setCookies,
-                    new String(body, StandardCharsets.UTF_8),
-                    response.isCloseDelimited());
+            return decoded(response, body);
         } catch (IOException e) {
             close();
             throw e;
         }
+    }
+
+    private static Response decoded(HttpConnection.Response response, byte[] body) {
+        String text = "";
+        String undecodable = "";
+        try {
+            text = BodyText.of(body, response.headers);
+        } catch (IOException e) {
+            undecodable = String.valueOf(e.getMessage());
+        }
+        return new Response(
+                response.status,
+                response.headers,
+                response.setCookies,
+                text,
+                response.isCloseDelimited(),
+                undecodable);
     }
 
     private HttpConnection connected(long deadlineNanos) throws ConnectException {

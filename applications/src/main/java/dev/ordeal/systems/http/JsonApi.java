@@ -27,14 +27,16 @@ public record JsonApi(Address server, String paths, String olderPaths) {
     ///
     /// @throws IOException also if the response is an error; its text is the message
     public JsonNode get(String path, Duration timeout) throws IOException {
-        return ask("GET", path, new byte[0], timeout, JsonApi::answer);
+        return ask("GET", path, new byte[0], "", timeout, JsonApi::answer);
     }
 
-    Optional<String> textIfSuccessful(String path, Duration timeout) throws IOException {
+    Optional<String> textIfSuccessful(String path, String host, Duration timeout)
+            throws IOException {
         return ask(
                 "GET",
                 path,
                 new byte[0],
+                host,
                 timeout,
                 (connection, response) -> {
                     String body = new String(response.readAllBytes(), StandardCharsets.UTF_8);
@@ -47,7 +49,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
     ///
     /// @throws IOException also if the response is an error; its text is the message
     public JsonNode post(String path, Object body, Duration timeout) throws IOException {
-        return ask("POST", path, JSON.writeValueAsBytes(body), timeout, JsonApi::answer);
+        return ask("POST", path, JSON.writeValueAsBytes(body), "", timeout, JsonApi::answer);
     }
 
     /// Sends a POST request whose response is a stream of answers, which ends at the latest after the time-out.
@@ -57,6 +59,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
                 "POST",
                 path,
                 JSON.writeValueAsBytes(body),
+                "",
                 timeout,
                 (connection, response) -> JSON.readerFor(JsonNode.class).readValues(response));
     }
@@ -87,12 +90,18 @@ public record JsonApi(Address server, String paths, String olderPaths) {
     }
 
     /// A server that does not know the path has done nothing, and may know the older one.
-    private <T> T ask(String method, String path, byte[] body, Duration timeout, Reader<T> reader)
+    private <T> T ask(
+            String method,
+            String path,
+            byte[] body,
+            String host,
+            Duration timeout,
+            Reader<T> reader)
             throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
         HttpConnection connection = CONNECTIONS.get().to(server, timeout);
         try {
-            HttpConnection.Response response = connection.ask(method, path, body, deadline);
+            HttpConnection.Response response = connection.ask(method, path, body, host, deadline);
             if (response.status != 404 || olderPaths.isEmpty() || !path.startsWith(paths)) {
                 return reader.read(connection, response);
             }
@@ -104,7 +113,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
         }
         Duration left = Duration.ofNanos(deadline - System.nanoTime());
         String older = olderPaths + path.substring(paths.length());
-        return new JsonApi(server).ask(method, older, body, left, reader);
+        return new JsonApi(server).ask(method, older, body, host, left, reader);
     }
 
     private static JsonNode answer(HttpConnection connection, HttpConnection.Response response)

@@ -35,7 +35,7 @@ public final class DescribedClient implements ReportingClient {
             Variables variables,
             Duration timeout,
             long deadline,
-            ResponseNotes notes) {}
+            ResponseLog log) {}
 
     /// Makes a client for operations by their names.
     ///
@@ -44,7 +44,7 @@ public final class DescribedClient implements ReportingClient {
             Map<String, DescribedOperation> operations,
             @Nullable Database database,
             Address server) {
-        this(operations, database, server, null, 0);
+        this(operations, database, server, OwnServices.NONE, null, 0);
     }
 
     /// The same for a process of a run.
@@ -54,13 +54,15 @@ public final class DescribedClient implements ReportingClient {
             Map<String, DescribedOperation> operations,
             @Nullable Database database,
             Address server,
+            OwnServices services,
             @Nullable Sessions sessions,
             long process) {
         this.operations = operations;
         this.database = database;
         this.server = server;
         this.http = new HttpSession(server);
-        this.session = sessions == null ? null : new SessionClient(sessions, process, http);
+        this.session =
+                sessions == null ? null : new SessionClient(sessions, process, http, services);
     }
 
     @Override
@@ -68,12 +70,7 @@ public final class DescribedClient implements ReportingClient {
         long deadline = System.nanoTime() + timeout.toNanos();
         DescribedOperation described = described(operation.f());
         Invocation invocation =
-                new Invocation(
-                        operation,
-                        new Variables(operation),
-                        timeout,
-                        deadline,
-                        new ResponseNotes(log));
+                new Invocation(operation, new Variables(operation), timeout, deadline, log);
         Completion completion =
                 described.isBuiltIn() && operation.f().equals(Operation.CAS)
                         ? compareAndSet(invocation)
@@ -135,7 +132,7 @@ public final class DescribedClient implements ReportingClient {
                 send(Objects.requireNonNull(described(Operation.READ).call()), invocation);
         if (session == null
                 && read instanceof Completion.Unknown(String why)
-                && invocation.notes.log().responses(read).status() == 0) {
+                && invocation.log.responses(read).status() == 0) {
             return Optional.of(new Completion.Failed("the version was not read: " + why));
         }
         if (!(BuiltIn.answer(Operation.read(cas.requiredKey()), read, true)
@@ -153,14 +150,13 @@ public final class DescribedClient implements ReportingClient {
         if (session == null) {
             return call instanceof SqlCall statements
                     ? execute(statements, invocation, invocation.deadline)
-                    : ((HttpCall) call)
-                            .send(http, variables, invocation.deadline, invocation.notes);
+                    : ((HttpCall) call).send(http, variables, invocation.deadline, invocation.log);
         }
         Operation operation = invocation.operation;
         Duration timeout = invocation.timeout;
         SessionClient client = session.forUserOf(operation);
         Optional<String> obstacle =
-                client.prepare(operation, call, variables, timeout, invocation.notes);
+                client.prepare(operation, call, variables, timeout, invocation.log);
         if (obstacle.isPresent()) {
             return new Completion.Failed(obstacle.get());
         }
@@ -172,7 +168,7 @@ public final class DescribedClient implements ReportingClient {
                         Flow.of(call),
                         variables,
                         timeout,
-                        invocation.notes);
+                        invocation.log);
     }
 
     private Completion execute(SqlCall statements, Invocation invocation, long deadline) {
@@ -191,7 +187,7 @@ public final class DescribedClient implements ReportingClient {
                         connection,
                         login.driver(),
                         invocation.variables,
-                        invocation.notes.log())
+                        invocation.log)
                 .run(deadline);
     }
 

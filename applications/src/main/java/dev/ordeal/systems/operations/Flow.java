@@ -46,6 +46,11 @@ public record Flow(List<Step> steps) implements Call {
         return needed;
     }
 
+    /// An upper bound for the time of one copy of each step.
+    long maxTimeouts() {
+        return steps.stream().mapToLong(step -> step.call.following().maxTimeouts()).sum();
+    }
+
     public boolean selectsResult() {
         return steps.stream().anyMatch(Step::selectsResult);
     }

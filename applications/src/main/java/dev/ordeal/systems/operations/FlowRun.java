@@ -20,7 +20,6 @@ final class FlowRun {
     private final StepSender sender;
     private final Login login;
     private final RandomGenerator random;
-    private final ResponseNotes notes;
 
     /// Without the values of the session, which stay out of the history.
     final Map<String, Object> kept = new LinkedHashMap<>();
@@ -38,14 +37,12 @@ final class FlowRun {
             Variables variables,
             StepSender sender,
             Login login,
-            RandomGenerator random,
-            ResponseNotes notes) {
+            RandomGenerator random) {
         this.flow = flow;
         this.variables = variables;
         this.sender = sender;
         this.login = login;
         this.random = random;
-        this.notes = notes;
     }
 
     /// The result is that of the step with `result`, or else of the last one.
@@ -70,7 +67,7 @@ final class FlowRun {
             keep(reply);
             if (!(reply.outcome() instanceof Completion.Ok)) {
                 if (flow.steps().size() > 1) {
-                    notes.stoppedAt(reply);
+                    sender.log().failedWith(reply.errorKindInFlow());
                 }
                 return stopped(index, reply.outcome(), reply.summary());
             }
@@ -89,7 +86,7 @@ final class FlowRun {
     }
 
     private Reply send(Flow.Step step, int index) {
-        List<Reply> copies = sender.send(step, variables, step.twice().draw(random));
+        List<Reply> copies = sender.send(step, index + 1, variables, step.twice().draw(random));
         hasRepeated |= copies.size() > 1;
         for (int i = 0; i < copies.size(); i++) {
             Reply copy = copies.get(i);
@@ -102,7 +99,7 @@ final class FlowRun {
             request.put("kept", withoutSecrets(copy.kept()));
             requests.add(request);
         }
-        return notes.add(index + 1, copies);
+        return Reply.deciding(copies);
     }
 
     private Optional<String> logInAgain() {
@@ -135,7 +132,7 @@ final class FlowRun {
         String why = "step %s, %s: %s".formatted(index + 1, step.call().title(), reason);
         if (hasChanged && outcome instanceof Completion.Refused) {
             wasRefusedHalfway = true;
-            notes.log().failedWith(ErrorKind.REFUSED_HALFWAY);
+            sender.log().failedWith(ErrorKind.REFUSED_HALFWAY);
             return new Completion.Unknown(FlowErrors.REFUSED_HALFWAY + why);
         }
         if (hasChanged) {

@@ -5,11 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.systems.http.HttpSession;
 import dev.ordeal.systems.http.JsonApi;
+import dev.ordeal.systems.http.Payload;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,42 +19,70 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// An operation as an HTTP request.
+/// An operation as an HTTP request, and what its responses mean.
 ///
+/// @param path begins with a slash, or with the placeholder of a kept URL
 /// @param credentials `USER:PASSWORD` for basic authentication; empty: none
-/// @param body a text, or JSON
 public record HttpCall(
         String method,
         String path,
         Map<String, String> headers,
         String credentials,
-        JsonNode body,
+        RequestBody body,
         Statuses statuses,
-        Reading reading)
+        Reading reading,
+        Following following)
         implements Call {
-    private static final String CONTENT_TYPE = "Content-Type";
     private static final int MOST_QUOTED = 200;
-    private static final Pattern COMPRESSION = Pattern.compile("(?i)gzip|deflate|br|zstd|compress");
-    private static final Pattern BEGINS_AS_JSON = Pattern.compile("\\s*(\\{\\s*([\"}]|$)|[\\[\"])");
 
     /// Where a response has what.
     ///
     /// @param result a JSON pointer; empty: the whole body
     /// @param version a JSON pointer, or the name of a header; empty: there is none
-    public record Reading(String result, boolean isBase64, String version) {}
+    /// @param expectsWholeList whether it matters if the result goes on in further pages
+    public record Reading(
+            String result,
+            boolean isBase64,
+            String version,
+            Dialect dialect,
+            boolean expectsWholeList) {}
+
+    public enum Dialect {
+        PLAIN,
+        GRAPHQL,
+        /// GraphQL without a mutation.
+        GRAPHQL_QUERY
+    }
 
     @Override
     public Set<String> variables() {
+        Polling polling = following.polling();
         return new TreeSet<>(
-                Variables.namesIn(path + " " + headers.values() + " " + credentials + " " + body));
+                Variables.namesIn(
+                        String.join(
+                                " ",
+                                path,
+                                headers.values().toString(),
+                                credentials,
+                                body.texts(),
+                                polling == null ? "" : polling.until().values().toString())));
     }
 
-    /// Whether its method promises to change nothing.
+    /// Whether it promises to change nothing.
     public boolean isSafe() {
-        return List.of("GET", "HEAD", "OPTIONS", "PROPFIND", "REPORT").contains(method);
+        return List.of("GET", "HEAD", "OPTIONS", "PROPFIND", "REPORT").contains(method)
+                || reading.dialect == Dialect.GRAPHQL_QUERY;
+    }
+
+    public boolean hasKeptUrl() {
+        return path.startsWith("{");
+    }
+
+    /// Whether it is always one request to the client's own server.
+    public boolean isSingleRequest() {
+        return following.equals(Following.NONE) && !hasKeptUrl();
     }
 
     /// The request as the description has it, without its query, which may have a password.
@@ -61,32 +90,42 @@ public record HttpCall(
         return method + " " + path.split("\\?", 2)[0];
     }
 
-    /// A field in the body of a form. Its placeholders are encoded when they are filled.
-    public static String formField(String name, String value) {
-        return Variables.encodeLiterals(name, HttpCall::inUrl)
-                + "="
-                + Variables.encodeLiterals(value, HttpCall::inUrl);
-    }
-
-    /// Sends the request. The version in the response goes into the variables.
-    Completion send(
-            HttpSession session, Variables variables, long deadlineNanos, ResponseNotes notes) {
+    /// Sends a [single request][#isSingleRequest] without a session. The version in the response goes into the variables.
+    Completion send(HttpSession session, Variables variables, long deadlineNanos, ResponseLog log) {
+        int entry = log.sent(1, 1);
         Reply reply;
         try {
             HttpSession.Response response = session.send(request(variables), deadlineNanos);
-            Completion outcome = outcome(response, whole -> quoted(whole.status(), whole.body()));
-            if (outcome instanceof Completion.Ok && !statuses.meansAbsent(response)) {
+            log.received(entry, response.status());
+            reply = reply(response, whole -> quoted(whole.status(), whole.body()));
+            if (reply.outcome() instanceof Completion.Ok && !statuses.meansAbsent(response)) {
                 readVersion(response, variables);
             }
-            reply = new Reply(outcome, errorKind(response), response, Map.of(), false);
         } catch (IOException e) {
             reply = Reply.of(e);
         }
-        return notes.add(1, List.of(reply)).outcome();
+        reply.decide(log);
+        return reply.outcome();
     }
 
-    /// What kind of error a response is, if it is one.
-    ErrorKind errorKind(HttpSession.Response response) {
+    /// A reply without kept values.
+    ///
+    /// @param quote gives the text of a response for an error
+    Reply reply(HttpSession.Response response, Function<HttpSession.Response, String> quote) {
+        Completion outcome = outcome(response, () -> quote.apply(response));
+        Reply reply = new Reply(outcome, errorKind(response), response, Map.of(), false, "");
+        return reply.rows()
+                .filter(rows -> following.pages() == null)
+                .map(rows -> reply.naming(nextPage(response, rows.size())))
+                .orElse(reply);
+    }
+
+    /// As [NextPage#in].
+    String nextPage(HttpSession.Response response, int rows) {
+        return reading.expectsWholeList ? NextPage.in(response, reading.result, rows) : "";
+    }
+
+    private ErrorKind errorKind(HttpSession.Response response) {
         if (mayBeCutOff(response)) {
             return ErrorKind.OTHER;
         }
@@ -95,38 +134,36 @@ public record HttpCall(
                 : ErrorKind.ofStatus(response.status());
     }
 
-    /// @param quote gives the text of a response for an error
-    Completion outcome(
-            HttpSession.Response response, Function<HttpSession.Response, String> quote) {
-        Supplier<String> quoted = () -> quote.apply(response);
-        Optional<String> problem = whyUnreliable(response, quoted);
-        if (problem.isPresent()) {
-            return new Completion.Unknown(problem.get());
+    private Completion outcome(HttpSession.Response response, Supplier<String> quoted) {
+        if (needsBody(response) && !response.undecodable().isEmpty()) {
+            return new Completion.Unknown(
+                    "HTTP %s has %s".formatted(response.status(), response.undecodable()));
         }
-        return switch (statuses.of(response).orElse(null)) {
+        if (mayBeCutOff(response)) {
+            return new Completion.Unknown(
+                    "the response has no Content-Length, and may be cut off: " + quoted.get());
+        }
+        List<JsonNode> errors =
+                reading.dialect != Dialect.PLAIN
+                                && (response.status() < 300 || isListedAsOk(response))
+                        ? GraphQl.errors(response.body())
+                        : List.of();
+        Optional<Statuses.Meaning> meaning =
+                errors.isEmpty()
+                        ? statuses.of(response)
+                        : statuses.ofErrors(response.status(), errors);
+        return switch (meaning.orElse(null)) {
             case OK -> result(response, quoted);
             case ABSENT -> Completion.saw(null);
             case REFUSED -> new Completion.Refused(Completion.NO_VERSION);
             case FAIL -> new Completion.Failed(quoted.get());
-            case null -> new Completion.Unknown(quoted.get());
+            case null ->
+                    new Completion.Unknown(
+                            errors.isEmpty()
+                                    ? quoted.get()
+                                    : "%s is a GraphQL error: if it is a regular answer, add  refused: [%s TEXT]  with a text of the error"
+                                            .formatted(quoted.get(), response.status()));
         };
-    }
-
-    /// Why the body cannot be trusted; empty if it can, or if the outcome does not depend on it.
-    private Optional<String> whyUnreliable(HttpSession.Response response, Supplier<String> quoted) {
-        if (!needsBody(response)) {
-            return Optional.empty();
-        }
-        String encoding = response.headers().getOrDefault("Content-Encoding", "");
-        if (!response.body().isEmpty() && COMPRESSION.matcher(encoding).find()) {
-            return Optional.of(
-                    "HTTP %s has a body in %s, which is not decoded"
-                            .formatted(response.status(), encoding));
-        }
-        return mayBeCutOff(response)
-                ? Optional.of(
-                        "the response has no Content-Length, and may be cut off: " + quoted.get())
-                : Optional.empty();
     }
 
     private boolean needsBody(HttpSession.Response response) {
@@ -141,7 +178,8 @@ public record HttpCall(
         return response.isCloseDelimited()
                 && needsBody(response)
                 && (statuses.dependsOnMissingText(response)
-                        || BEGINS_AS_JSON.matcher(response.body()).lookingAt())
+                        || reading.dialect != Dialect.PLAIN
+                        || RequestBody.BEGINS_AS_JSON.matcher(response.body()).lookingAt())
                 && !isCompleteJson(response.body());
     }
 
@@ -153,7 +191,10 @@ public record HttpCall(
         }
     }
 
-    HttpSession.Request request(Variables variables) {
+    /// The path of the request is a whole URL if the call has a kept one.
+    ///
+    /// @throws ConnectException if it cannot be sent
+    HttpSession.Request request(Variables variables) throws ConnectException {
         Map<String, String> filled = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.forEach((name, text) -> filled.put(name, variables.fill(text, HttpCall::inHeader)));
         if (!credentials.isEmpty()) {
@@ -162,42 +203,24 @@ public record HttpCall(
                     "Basic " + JsonApi.base64(variables.fill(credentials, Variables::text)));
         }
         filled.putIfAbsent("Accept-Encoding", "identity");
-        if (!body.isTextual() || BEGINS_AS_JSON.matcher(body.asText()).lookingAt()) {
-            filled.putIfAbsent(CONTENT_TYPE, "application/json");
-        } else if (!body.asText().isEmpty()) {
-            filled.putIfAbsent(CONTENT_TYPE, "text/plain; charset=utf-8");
-        }
-        return new HttpSession.Request(
-                method,
-                variables.fill(path, HttpCall::inUrl),
-                filled,
-                body(variables, filled.getOrDefault(CONTENT_TYPE, "")));
+        Payload payload = body.fill(variables, filled);
+        return new HttpSession.Request(method, target(variables), filled, payload);
     }
 
-    private String body(Variables variables, String type) {
-        if (!body.isTextual()) {
-            return variables.fill(body).toString();
+    private String target(Variables variables) throws ConnectException {
+        String placeholder = hasKeptUrl() ? path.substring(0, path.indexOf('}') + 1) : "";
+        String url = variables.fill(placeholder, Variables::text);
+        if (hasKeptUrl() && !Urls.isRooted(url)) {
+            throw new ConnectException(
+                    "not sent: %s is neither a URL nor a path that begins with /"
+                            .formatted(placeholder));
         }
-        if (type.contains("json")) {
-            return variables.fill(body.asText(), HttpCall::inJson);
-        }
-        return variables.fill(
-                body.asText(), type.contains("urlencoded") ? HttpCall::inUrl : Variables::text);
-    }
-
-    private static String inUrl(@Nullable Object value) {
-        return URLEncoder.encode(Variables.text(value), StandardCharsets.UTF_8).replace("+", "%20");
+        return url + variables.fill(path.substring(placeholder.length()), Urls::encoded);
     }
 
     private static String inHeader(@Nullable Object value) {
         String text = Variables.text(value);
-        return text.matches("[ -~]*") ? text : inUrl(text);
-    }
-
-    /// The quotes around a text are the user's.
-    private static String inJson(@Nullable Object value) {
-        String json = Variables.JSON.valueToTree(value).toString();
-        return value instanceof String ? json.substring(1, json.length() - 1) : json;
+        return text.matches("[ -~]*") ? text : Urls.encoded(text);
     }
 
     void readVersion(HttpSession.Response response, Variables variables) {

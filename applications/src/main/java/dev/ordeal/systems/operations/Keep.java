@@ -2,8 +2,7 @@ package dev.ordeal.systems.operations;
 
 import dev.ordeal.systems.http.CookieJar;
 import dev.ordeal.systems.http.HttpSession;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,7 +37,7 @@ public record Keep(Source source, String place, @Nullable Pattern pattern) {
                                     place.equalsIgnoreCase("Set-Cookie") && pattern != null
                                             ? String.join("\n", response.setCookies())
                                             : response.headers().get(place));
-                    case COOKIE -> cookies.value(place).map(Keep::percentDecoded);
+                    case COOKIE -> cookies.value(place).map(Urls::decoded);
                     case BODY -> Optional.of(response.body());
                 };
         if (pattern == null) {
@@ -47,19 +46,31 @@ public record Keep(Source source, String place, @Nullable Pattern pattern) {
         boolean isHtml =
                 source == Source.BODY
                         && response.headers().getOrDefault("Content-Type", "").contains("html");
-        return whole.map(Variables::text)
-                .map(pattern::matcher)
-                .filter(Matcher::find)
-                .map(match -> match.group(1))
-                .map(text -> isHtml ? unescaped(text) : text);
+        String text = whole.map(Variables::text).orElse(null);
+        Matcher match = pattern.matcher(Objects.requireNonNullElse(text, ""));
+        if (text == null || !match.find() || match.group(1) == null) {
+            return Optional.empty();
+        }
+        String value = isHtml ? unescaped(match.group(1)) : match.group(1);
+        return Optional.of(decodedIfInUrl(value, text.substring(0, match.start(1))));
     }
 
-    private static String percentDecoded(String text) {
-        try {
-            return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException notEncoded) {
-            return text;
+    /// A part of a URL is kept without its percent-encoding, because it is encoded again where it is used.
+    ///
+    /// @param before the text in front of the value
+    private String decodedIfInUrl(String value, String before) {
+        int start = before.length();
+        while (start > 0 && " \t\r\n\"'<>".indexOf(before.charAt(start - 1)) < 0) {
+            start--;
         }
+        String url = before.substring(start);
+        boolean isInUrl =
+                Urls.isRooted(url)
+                        || (source == Source.HEADER && place.matches("(?i)(content-)?location"));
+        if (!isInUrl || (Urls.isRooted(value) && !url.contains("?"))) {
+            return value;
+        }
+        return Urls.decoded(url.contains("?") ? value.replace('+', ' ') : value);
     }
 
     private static String unescaped(String html) {

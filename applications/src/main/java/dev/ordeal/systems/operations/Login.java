@@ -5,8 +5,6 @@ import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.TestedSystem;
-import dev.ordeal.systems.http.HttpSession;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,18 +17,12 @@ final class Login {
     private final StepSender sender;
     private final Sessions sessions;
     private final Session session;
-    private final ResponseNotes notes;
 
-    Login(
-            HttpSession http,
-            Sessions sessions,
-            Session session,
-            Duration timeout,
-            ResponseNotes notes) {
-        this.sender = new StepSender(http, sessions, session, timeout, true);
-        this.sessions = sessions;
-        this.session = session;
-        this.notes = notes;
+    /// @param sender one for the steps of a log-in
+    Login(StepSender sender) {
+        this.sender = sender;
+        this.sessions = sender.sessions();
+        this.session = sender.session();
     }
 
     /// Logs in unless the session is valid. Returns why that failed.
@@ -66,7 +58,7 @@ final class Login {
     private Optional<String> run(String name, Flow flow, Variables variables, boolean endsLogin) {
         for (int i = 0; i < flow.steps().size(); i++) {
             Flow.Step step = flow.steps().get(i);
-            Reply reply = notes.add(Responses.LOGIN, sender.send(step, variables, Twice.Copy.NONE));
+            Reply reply = sender.send(step, Responses.LOGIN, variables, Twice.Copy.NONE).getFirst();
             session.values.putAll(reply.kept());
             reply.kept().forEach(variables::put);
             String id = name + " " + i;
@@ -81,7 +73,7 @@ final class Login {
             }
             if (!(isDone || (wasDoneBefore && !isRequired))
                     || !session.values.keySet().containsAll(step.keep().keySet())) {
-                notes.stoppedAt(reply);
+                sender.log().failedWith(reply.errorKindInFlow());
                 return Optional.of(step.call().title() + ": " + reply.summary());
             }
         }

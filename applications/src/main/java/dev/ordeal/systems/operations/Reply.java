@@ -1,13 +1,17 @@
 package dev.ordeal.systems.operations;
 
 import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.checker.history.Responses;
+import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.systems.http.HttpSession;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What became of one request of a flow.
@@ -15,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// @param errorKind meaningless if it was done or refused
 /// @param response null: there was none
 /// @param isExpired whether the server turned it away for want of a session
+/// @param nextPage as in [Responses]
 record Reply(
         Completion outcome,
         ErrorKind errorKind,
         HttpSession.@Nullable Response response,
         Map<String, Object> kept,
-        boolean isExpired) {
+        boolean isExpired,
+        String nextPage) {
     static Reply of(IOException failure) {
         String why =
                 Objects.requireNonNullElse(
@@ -32,7 +38,40 @@ record Reply(
                 ErrorKind.OTHER,
                 null,
                 Map.of(),
-                false);
+                false,
+                "");
+    }
+
+    /// The same response with an unknown outcome, and without what it kept.
+    Reply unknown(String why) {
+        return new Reply(new Completion.Unknown(why), errorKind, response, Map.of(), false, "");
+    }
+
+    Reply naming(String otherPage) {
+        return new Reply(outcome, errorKind, response, kept, isExpired, otherPage);
+    }
+
+    /// Tells the log that the outcome of the operation now rests on this reply.
+    void decide(ResponseLog log) {
+        log.decidedBy(status(), response == null ? 0 : response.retryAfterSeconds(), nextPage);
+        log.failedWith(outcome instanceof Completion.Ok ? ErrorKind.OTHER : errorKind);
+    }
+
+    /// The kind of error if a flow stops here. Among several requests, one without a response shows that the application did not serve it.
+    ErrorKind errorKindInFlow() {
+        return errorKind == ErrorKind.OTHER ? ErrorKind.NOT_SERVED : errorKind;
+    }
+
+    boolean isAbsent() {
+        return outcome.equals(Completion.saw(null));
+    }
+
+    /// The result, if that is a list.
+    Optional<List<?>> rows() {
+        return outcome instanceof Completion.Ok ok
+                        && ok.seen() instanceof Result.Value(List<?> rows)
+                ? Optional.of(rows)
+                : Optional.empty();
     }
 
     /// The copy that decides a step. A refusal does not if the other copy is unknown, because that one may be the reason for it.

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 /// Writes requests and responses into a transcript, as `curl -v` shows them.
 record RequestLog(Transcript transcript) {
     private static final Pattern SHOWN_HEADERS =
-            Pattern.compile("(?i)content-(type|encoding)|location|etag|www-authenticate");
+            Pattern.compile(
+                    "(?i)content-(type|encoding)|location|link|retry-after|etag|www-authenticate");
 
     /// @param isSecret by the name of a kept value
     void add(Flow.Step step, HttpSession.Request request, Reply reply, Predicate<String> isSecret) {
@@ -21,7 +22,7 @@ record RequestLog(Transcript transcript) {
                     }
                 });
         addSecret(request.headers().getOrDefault("Authorization", "").replaceFirst("^\\w+ ", ""));
-        addBody("> ", request.body());
+        addBody("> ", request.body().text());
         HttpSession.Response response = reply.response();
         if (response != null) {
             addResponse(

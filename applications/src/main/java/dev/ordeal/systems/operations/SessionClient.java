@@ -3,6 +3,7 @@ package dev.ordeal.systems.operations;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.systems.http.HttpSession;
 import java.time.Duration;
 import java.util.Collections;
@@ -19,23 +20,25 @@ final class SessionClient {
     private final Session session;
     private final long process;
     private final HttpSession http;
+    private final OwnServices services;
     private int flowsWithoutValue;
 
-    SessionClient(Sessions sessions, long process, HttpSession http) {
-        this(sessions, sessions.of(process), process, http);
+    SessionClient(Sessions sessions, long process, HttpSession http, OwnServices services) {
+        this(sessions, sessions.of(process), process, http, services);
     }
 
-    private SessionClient(Sessions sessions, Session session, long process, HttpSession http) {
+    private SessionClient(Sessions sessions, Session session, long process, HttpSession http, OwnServices services) {
         this.sessions = sessions;
         this.session = session;
         this.process = process;
         this.http = http;
+        this.services = services;
     }
 
     /// This client, in the session of the user whose operation it is.
     SessionClient forUserOf(Operation operation) {
         Session user = sessions.of(operation, session);
-        return user.equals(session) ? this : new SessionClient(sessions, user, process, http);
+        return user.equals(session) ? this : new SessionClient(sessions, user, process, http, services);
     }
 
     /// Logs in if the call needs that, and adds all kept values to the variables. Returns why the call cannot be sent.
@@ -44,7 +47,7 @@ final class SessionClient {
             Call call,
             Variables variables,
             Duration timeout,
-            ResponseNotes notes) {
+            ResponseLog log) {
         Set<String> needed = call.variables();
         boolean needsLogin =
                 call instanceof SqlCall sql
@@ -52,7 +55,7 @@ final class SessionClient {
                                 Variables.namesIn(String.join(" ", sql.statements())),
                                 sessions.rules.sessionValues())
                         : !variables.areOfSetup();
-        Optional<String> failure = needsLogin ? login(timeout, notes).ensure() : Optional.empty();
+        Optional<String> failure = needsLogin ? login(timeout, log).ensure() : Optional.empty();
         variables.put(Variables.CLIENT, session.client);
         sessions.addValues(operation, variables);
         session.values.forEach(variables::put);
@@ -66,8 +69,16 @@ final class SessionClient {
                         .map("not sent: no earlier operation has kept {%s}"::formatted));
     }
 
-    private Login login(Duration timeout, ResponseNotes notes) {
-        return new Login(http, sessions, session, timeout.multipliedBy(Login.TIMEOUTS), notes);
+    private Login login(Duration timeout, ResponseLog log) {
+        return new Login(
+                new StepSender(
+                        http,
+                        services,
+                        sessions,
+                        session,
+                        timeout.multipliedBy(Login.TIMEOUTS),
+                        true,
+                        log));
     }
 
     /// @param isBuiltIn whether a workload expects the plain result, without the kept values
@@ -77,9 +88,11 @@ final class SessionClient {
             Flow flow,
             Variables variables,
             Duration timeout,
-            ResponseNotes notes) {
+            ResponseLog log) {
         if (variables.areOfSetup()) {
-            return new Login(http, sessions, sessions.setup, timeout, notes)
+            return new Login(
+                            new StepSender(
+                                    http, services, sessions, sessions.setup, timeout, true, log))
                     .setUp(flow, variables)
                     .<Completion>map(Completion.Failed::new)
                     .orElse(Completion.done());
@@ -88,10 +101,9 @@ final class SessionClient {
                 new FlowRun(
                         flow,
                         variables,
-                        new StepSender(http, sessions, session, timeout, false),
-                        login(timeout, notes),
-                        random(operation),
-                        notes);
+                        new StepSender(http, services, sessions, session, timeout, false, log),
+                        login(timeout, log),
+                        random(operation));
         Completion outcome = run.run();
         sessions.keepForLaterSteps(operation, run.kept);
         boolean isInterrupted =

@@ -43,13 +43,12 @@ public final class Sessions {
 
     /// An upper bound for one operation. It may log in twice, begin again, and send each step twice; a `cas` may first do the same for its read.
     public int maxTimeouts(Collection<DescribedOperation> operations) {
-        int loginSteps =
-                rules.logins().values().stream().mapToInt(flow -> flow.steps().size()).sum();
-        int maxSteps =
+        long ofLogins = rules.logins().values().stream().mapToLong(Flow::maxTimeouts).sum();
+        long ofSteps =
                 operations.stream()
-                        .mapToInt(operation -> Flow.of(operation.call()).steps().size())
+                        .mapToLong(operation -> Flow.of(operation.call()).maxTimeouts())
                         .reduce(1, Math::max);
-        return 2 * (2 * Login.TIMEOUTS * loginSteps + 4 * maxSteps);
+        return Math.clamp(2 * (2 * Login.TIMEOUTS * ofLogins + 4 * ofSteps), 1, 1_000_000);
     }
 
     Session of(long process) {

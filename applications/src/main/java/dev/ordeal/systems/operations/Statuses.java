@@ -1,5 +1,6 @@
 package dev.ordeal.systems.operations;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.systems.http.HttpSession;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +91,28 @@ public record Statuses(List<Rule> rules) {
     }
 
     Optional<Meaning> of(HttpSession.Response response) {
-        List<Rule> matching = rules.stream().filter(rule -> rule.matches(response)).toList();
+        return mostSpecific(rules.stream().filter(rule -> rule.matches(response)).toList());
+    }
+
+    /// The meaning that rules with a text give to each of these errors of GraphQL. The rest of the body says nothing then.
+    Optional<Meaning> ofErrors(int status, List<JsonNode> errors) {
+        List<Optional<Meaning>> meanings =
+                errors.stream()
+                        .map(error -> Rule.compact(error.toString()))
+                        .map(error ->
+                                mostSpecific(
+                                        rules.stream()
+                                                .filter(rule ->
+                                                        rule.hasStatus(status)
+                                                                && !rule.text.isEmpty()
+                                                                && error.contains(rule.text))
+                                                .toList()))
+                        .distinct()
+                        .toList();
+        return meanings.size() == 1 ? meanings.getFirst() : Optional.empty();
+    }
+
+    private static Optional<Meaning> mostSpecific(List<Rule> matching) {
         int best = matching.stream().mapToInt(Rule::precedence).max().orElse(0);
         List<Meaning> meanings =
                 matching.stream()

@@ -1,14 +1,17 @@
 package dev.ordeal.systems.yaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.systems.http.BodyText;
 import dev.ordeal.systems.operations.BuiltIn;
 import dev.ordeal.systems.operations.Call;
 import dev.ordeal.systems.operations.HttpCall;
+import dev.ordeal.systems.operations.RequestBody;
 import dev.ordeal.systems.operations.SqlCall;
 import dev.ordeal.systems.operations.Statuses;
 import dev.ordeal.systems.operations.Variables;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads the request or the statements of one operation.
@@ -26,13 +28,16 @@ import java.util.stream.Stream;
 /// @param workloads the claimed ones that have an operation of this name
 /// @param variables the placeholders that it may have
 /// @param common the headers under `http`
+/// @param here the directory of the description
 record CallReader(
         String name,
         Set<String> workloads,
         List<String> variables,
         RequestHeaders common,
-        StepReader steps) {
-    private static final Pattern REQUEST = Pattern.compile("([A-Za-z]+) +(/[!-~]*)");
+        StepReader steps,
+        Path here) {
+    private static final Pattern REQUEST =
+            Pattern.compile("([A-Za-z]+) +((?:/|\\{[A-Za-z]\\w*})[!-~]*)");
     private static final Pattern ENDS_TRANSACTION =
             Pattern.compile(
                     "(?i)(^|;)\\s*(begin|start transaction|commit|end|rollback(?!\\s+to))\\b");
@@ -40,9 +45,6 @@ record CallReader(
 
     /// Not 202, with which a server only promises to try.
     private static final List<String> USUALLY_OK = List.of("200", "201", "204");
-
-    private static final RequestHeaders FORM =
-            new RequestHeaders(Map.of("Content-Type", "application/x-www-form-urlencoded"), "");
 
     private enum Encoding {
         BASE64
@@ -55,7 +57,8 @@ record CallReader(
                 workloads,
                 Stream.concat(variables.stream(), kept.stream()).distinct().toList(),
                 common,
-                steps);
+                steps,
+                here);
     }
 
     /// Empty if it has none of `steps`, `http` and `sql`.
@@ -92,15 +95,20 @@ record CallReader(
 
     /// Adds a problem for each part of a request that has an unknown placeholder.
     static void requireKnown(Section request, String name, Collection<String> variables) {
-        Stream.of("http", "headers", "basic_auth", "body", "form")
+        Stream.of("http", "headers", "basic_auth", "body", "form", "multipart", "graphql", "until")
                 .filter(request::has)
                 .forEach(key ->
                         whyUnknown(
-                                        Variables.namesIn(
-                                                request.json(key).orElseThrow().toString()),
+                                        placeholdersIn(request.json(key).orElseThrow(), key),
                                         name,
                                         variables)
                                 .ifPresent(why -> request.problem(key, why)));
+    }
+
+    /// The names of the placeholders in the value of a key. A query of GraphQL has none.
+    static List<String> placeholdersIn(JsonNode value, String key) {
+        return Variables.namesIn(
+                (key.equals("graphql") ? value.path("variables") : value).toString());
     }
 
     private static Optional<String> whyUnknown(
@@ -128,36 +136,42 @@ record CallReader(
         if (!isRight) {
             operation.problem(
                     "http",
-                    "http must be a method and a path, without a host or spaces, such as \"POST /orders/{key}\"; not \"%s\""
+                    "http must be a method and a path, without a host or spaces, such as \"POST /orders/{key}\", or a method and a kept URL; not \"%s\""
                             .formatted(request));
         }
         RequestHeaders headers =
                 common.limitedTo(variables).overriddenBy(RequestHeaders.read(operation));
-        JsonNode body = operation.json("body").orElse(TextNode.valueOf(""));
-        Map<String, List<String>> form = operation.map("form", Section::oneOrMore);
+        BodyReader bodies = new BodyReader(operation, here);
+        RequestBody body = bodies.read();
         if (operation.has("form")) {
-            operation.refuse(
-                    "body", "a request cannot have both body and form: remove one of them");
-            headers = headers.overriddenBy(FORM);
-            body = TextNode.valueOf(encoded(form));
+            headers = headers.overriddenBy(typeOfForm(headers));
         }
         requireKnown(operation, name, variables);
+        String method = isRight ? words.group(1).toUpperCase(Locale.ROOT) : "";
+        String path = isRight ? words.group(2) : "";
+        if (method.equals("GET")) {
+            operation.refuse("graphql", "graphql is sent in the body: use POST");
+        }
         return new HttpCall(
-                isRight ? words.group(1).toUpperCase(Locale.ROOT) : "",
-                isRight ? words.group(2) : "",
+                method,
+                path,
                 headers.byName(),
                 headers.credentials(),
                 body,
                 statuses(operation),
-                reading(operation));
+                reading(operation, bodies.dialect(path, body)),
+                FollowingReader.read(operation));
     }
 
-    private static String encoded(Map<String, List<String>> form) {
-        return form.entrySet().stream()
-                .flatMap(field ->
-                        field.getValue().stream()
-                                .map(value -> HttpCall.formField(field.getKey(), value)))
-                .collect(Collectors.joining("&"));
+    /// Of a `Content-Type` that a form has been given, only another charset than UTF-8 counts.
+    private static RequestHeaders typeOfForm(RequestHeaders given) {
+        String charset =
+                BodyText.charsetOf(given.byName().getOrDefault("Content-Type", ""))
+                        .filter(named -> !named.equals(StandardCharsets.UTF_8))
+                        .map(named -> "; charset=" + named)
+                        .orElse("");
+        return new RequestHeaders(
+                Map.of("Content-Type", "application/x-www-form-urlencoded" + charset), "");
     }
 
     static List<Statuses.Rule> rules(Section section, String key, Statuses.Meaning meaning) {
@@ -212,7 +226,7 @@ record CallReader(
         return !workloads.isEmpty() && BuiltIn.CONDITIONAL.contains(name);
     }
 
-    private static HttpCall.Reading reading(Section operation) {
+    private HttpCall.Reading reading(Section operation, HttpCall.Dialect dialect) {
         String result =
                 operation.isMap("result") ? "" : operation.optionalText("result").orElse("");
         if (!result.isEmpty() && !result.startsWith("/")) {
@@ -224,7 +238,10 @@ record CallReader(
         return new HttpCall.Reading(
                 result,
                 operation.choice("decode", Encoding.class).isPresent(),
-                operation.optionalText("version").orElse(""));
+                operation.optionalText("version").orElse(""),
+                dialect,
+                name.equals(CheckReader.NAME_IN_MESSAGES)
+                        && !FollowingReader.hasOnlyOnePage(operation));
     }
 
     private void checkStatements(Section operation, String key, List<String> statements) {

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 
 /// Reads one declared check, and adds its query or request to the operations that clients can carry out.
 final class CheckReader {
+    static final String NAME_IN_MESSAGES = "the check";
+
     private static final String NO_ROWS = "no_rows";
     private static final String EACH = "each";
     private static final String UNIQUE = "unique";
@@ -125,6 +127,7 @@ final class CheckReader {
                 check.optionalText("http")
                         .map(request ->
                                 request.replaceFirst("^\\s*\\S+\\s+", "").split("\\?", 2)[0])
+                        .filter(path -> !path.startsWith("{")) // The flow has kept that URL.
                         .filter(path -> steps.stream().noneMatch(step -> hasResource(step, path)))
                         .isPresent();
         return new Each(operation, afterStep(operation), readsOtherResource);
@@ -166,7 +169,12 @@ final class CheckReader {
     }
 
     private List<String> placeholders() {
-        return Variables.namesIn(checks.json(name).orElseThrow().toString());
+        return checks.json(name)
+                .orElseThrow()
+                .propertyStream()
+                .flatMap(field ->
+                        CallReader.placeholdersIn(field.getValue(), field.getKey()).stream())
+                .toList();
     }
 
     private String operation(Section section, String key, String operation) {
@@ -285,11 +293,11 @@ final class CheckReader {
     private CallReader reader(Set<String> values) {
         CallReader withoutValue =
                 operations.reader(
-                        "the check",
+                        NAME_IN_MESSAGES,
                         values.stream().filter(value -> !value.equals(OwnLoad.VALUE)).toList());
         return withoutValue.variables().containsAll(placeholders())
                 ? withoutValue
-                : operations.reader("the check", values);
+                : operations.reader(NAME_IN_MESSAGES, values);
     }
 
     private Call query(CallReader reader) {
@@ -321,6 +329,7 @@ final class CheckReader {
 
     static boolean isSafeRequest(Call call) {
         return call instanceof HttpCall request
-                && List.of("GET", "HEAD").contains(request.method());
+                && (List.of("GET", "HEAD").contains(request.method())
+                        || request.reading().dialect() == HttpCall.Dialect.GRAPHQL_QUERY);
     }
 }

@@ -109,6 +109,11 @@ final class ComposedNodes extends ForeignNodes {
                 .findFirst();
     }
 
+    boolean hasService(String name) throws IOException {
+        return reachedAt.keySet().stream().anyMatch(inside -> inside.host().equals(name))
+                || findContainer(name, "-aq").isPresent();
+    }
+
     String service(NodeId node) {
         return services.get(Integer.parseInt(node.name().substring(1)) - 1);
     }

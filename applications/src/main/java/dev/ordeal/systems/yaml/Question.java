@@ -11,12 +11,22 @@ import java.util.Optional;
 
 /// A question about a node: a request to an address, which is answered yes with a status from 200 to 299, or a program, which is
 /// started on the node's machine and answers yes with exit code 0.
-record Question(boolean isUrl, List<Template> words, UserCommands commands) {
+///
+/// @param host the header `Host` of a request; empty: its address
+record Question(boolean isUrl, List<Template> words, UserCommands commands, String host) {
     /// A program may need longer to start than a node to answer.
     private static final Duration PROGRAM_WAIT = Duration.ofSeconds(2);
 
     /// The exit code of a shell that does not find a program.
     private static final int NOT_FOUND = 127;
+
+    Question(boolean isUrl, List<Template> words, UserCommands commands) {
+        this(isUrl, words, commands, "");
+    }
+
+    Question withHost(String other) {
+        return new Question(isUrl, words, commands, other);
+    }
 
     Duration patience(Duration timeout) {
         return !isUrl && timeout.compareTo(PROGRAM_WAIT) < 0 ? PROGRAM_WAIT : timeout;
@@ -58,9 +68,9 @@ record Question(boolean isUrl, List<Template> words, UserCommands commands) {
         return words.stream().map(word -> word.fill(seen)).toList();
     }
 
-    private static Optional<String> request(String url, Duration timeout) throws IOException {
+    private Optional<String> request(String url, Duration timeout) throws IOException {
         try {
-            return Http.probe(URI.create(url), timeout);
+            return Http.probe(URI.create(url), host, timeout);
         } catch (IllegalArgumentException e) {
             throw new IOException("\"" + url + "\" is no address: " + e.getMessage(), e);
         }

@@ -3,7 +3,6 @@ package dev.ordeal.systems.yaml;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.history.ErrorKind;
-import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
@@ -59,6 +58,7 @@ final class RoutingClient implements ReportingClient {
                                 ? null
                                 : description.database.seenFrom(node, description),
                         node.address(TestedSystem.CLIENT),
+                        new DescribedServices(description, node),
                         sessions,
                         process);
     }
@@ -136,7 +136,7 @@ final class RoutingClient implements ReportingClient {
             log.failedWith(ErrorKind.ofSqlState(code.group("sql")));
         } else {
             int status = Integer.parseInt(code.group("http"));
-            log.add(new Responses.Response(1, 1, status));
+            log.received(log.sent(1, 1), status);
             log.decidedBy(status, 0, "");
             log.failedWith(ErrorKind.ofStatus(status));
         }

@@ -43,6 +43,11 @@ public final class Section {
             step: {http: POST /orders}
             step.http: POST /orders
             keep: {token: /token}
+            multipart: {title: "{value}", photo: {file: photo.png}}
+            graphql: {query: "query($id: ID!) { order(id: $id) { state } }", variables: {id: "{order}"}}
+            graphql.query: "{ orders { id } }"
+            pages: {next: Link}
+            until: {/state: done}
             form: {user: "u{client}", password: secret}
             basic_auth: {user: admin, password: secret}
             basic_auth.user: admin

@@ -35,6 +35,9 @@ final class ServiceReader {
     final List<Port> ports;
     private final List<String> portNames;
 
+    /// The `Host` that clients send to this service; empty: its address.
+    private final String host;
+
     /// @param name empty for a file without `services`
     ServiceReader(Section file, Section service, String name, UserCommands commands) {
         this.service = service;
@@ -51,6 +54,12 @@ final class ServiceReader {
                                         && target.isEmpty()
                                         && !Tests.needNoClientPort(file));
         ports = target.map(to -> to.addTo(typed)).orElse(typed);
+        boolean hasClients =
+                ports.stream().anyMatch(port -> port.name().equals(TestedSystem.CLIENT));
+        host =
+                hasClients && target.isPresent() == HttpTarget.read(file).isPresent()
+                        ? SessionReader.fixedHost(file)
+                        : "";
         // Where the client port is missing, that is the mistake, and not each use of it.
         Stream<String> required = name.isEmpty() ? Stream.of(TestedSystem.CLIENT) : Stream.empty();
         portNames = Stream.concat(ports.stream().map(Port::name), required).distinct().toList();
@@ -93,7 +102,7 @@ final class ServiceReader {
     Readiness ready() {
         String typed = service.isList("ready") ? "" : service.optionalText("ready").orElse("tcp");
         if (service.isList("ready") || isUrl(typed)) {
-            return new Readiness.Answers(question(service, "ready").orElseThrow());
+            return new Readiness.Answers(question(service, "ready").orElseThrow().withHost(host));
         }
         if (portNames.isEmpty() && !service.has("ready")) {
             return new Readiness.Started();

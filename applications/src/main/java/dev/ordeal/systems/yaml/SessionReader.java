@@ -3,6 +3,7 @@ package dev.ordeal.systems.yaml;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.systems.operations.DescribedOperation;
 import dev.ordeal.systems.operations.Flow;
+import dev.ordeal.systems.operations.HttpCall;
 import dev.ordeal.systems.operations.SessionRules;
 import dev.ordeal.systems.operations.Statuses;
 import dev.ordeal.systems.operations.Variables;
@@ -26,6 +27,7 @@ final class SessionReader {
 
     private final Map<String, Set<String>> keptByOperation = new LinkedHashMap<>();
 
+    private final Path here;
     private final List<String> logins = new ArrayList<>();
     final List<String> starts = new ArrayList<>();
     private Map<String, String> environment = Map.of();
@@ -37,12 +39,13 @@ final class SessionReader {
     private boolean sendsCookies;
 
     SessionReader(Section file, Path here) {
+        this.here = here;
         Map<String, Section> operations =
                 file.map("operations", (all, name) -> all.section(name).orElseThrow());
         operations.forEach(this::scan);
         requireDistinctNames(operations);
         sendsCookies |= !logins.isEmpty();
-        file.section("http").ifPresent(http -> readHttp(file, http, here));
+        file.section("http").ifPresent(http -> readHttp(file, http));
     }
 
     private void scan(String name, Section operation) {
@@ -76,15 +79,13 @@ final class SessionReader {
         }
     }
 
-    private void readHttp(Section file, Section http, Path here) {
+    private void readHttp(Section file, Section http) {
         if (http.optionalText("to").isPresent() && !file.has("compose") && !file.has("services")) {
             http.problem(
                     "to",
                     "http.to names a service, and this file has neither compose nor services: leave it out, and requests go to the client port");
         }
-        common =
-                (http.has("to") ? LOCALHOST : RequestHeaders.NONE)
-                        .overriddenBy(RequestHeaders.read(http));
+        common = commonHeaders(http);
         Set<String> variables =
                 new LinkedHashSet<>(List.of("key", OwnLoad.VALUE, Variables.CLIENT));
         variables.addAll(keptBy(keptByOperation.keySet()));
@@ -99,6 +100,19 @@ final class SessionReader {
         }
         sendsCookies = http.flag("cookies").orElse(true);
         http.nothingElse();
+    }
+
+    /// The `Host` of all requests; empty if it is the server's address, or has a placeholder.
+    static String fixedHost(Section file) {
+        return file.section("http")
+                .map(http -> commonHeaders(http).byName().get("Host"))
+                .filter(host -> Variables.namesIn(host).isEmpty())
+                .orElse("");
+    }
+
+    private static RequestHeaders commonHeaders(Section http) {
+        return (http.has("to") ? LOCALHOST : RequestHeaders.NONE)
+                .overriddenBy(RequestHeaders.read(http));
     }
 
     Set<String> sessionValues() {
@@ -140,7 +154,8 @@ final class SessionReader {
                 workloads,
                 List.copyOf(variables),
                 common,
-                new StepReader(own, preparesSession));
+                new StepReader(own, preparesSession),
+                here);
     }
 
     /// False if clients keep nothing, and every operation is a single call.
@@ -152,6 +167,8 @@ final class SessionReader {
                         .flatMap(operation -> Stream.of(operation.call(), operation.ifAbsent()))
                         .anyMatch(call ->
                                 call instanceof Flow
+                                        || (call instanceof HttpCall request
+                                                && !request.isSingleRequest())
                                         || (call != null
                                                 && call.variables().contains(Variables.CLIENT)));
     }

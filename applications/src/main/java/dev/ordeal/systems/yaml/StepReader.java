@@ -27,6 +27,14 @@ record StepReader(List<String> drawn, boolean preparesSession) {
                     "basic_auth",
                     "body",
                     "form",
+                    "multipart",
+                    "graphql",
+                    "compression",
+                    "redirects",
+                    "pages",
+                    "until",
+                    "retry",
+                    "retry_interval",
                     "ok",
                     "absent",
                     "refused",
@@ -95,11 +103,22 @@ record StepReader(List<String> drawn, boolean preparesSession) {
             keep.put(Flow.RESULT, keepFrom(step.section(Flow.RESULT).orElseThrow()));
             step.refuse("decode", "decode needs a result that is a JSON pointer");
         }
+        boolean changes = step.flag("changes").orElse(!call.isSafe());
+        for (String key : FollowingReader.REPEATING) {
+            if (changes) {
+                step.refuse(
+                        key,
+                        key
+                                + " sends the request many times, so it must be a read: use GET, or add  changes: false");
+            } else if (step.has("twice")) {
+                step.refuse(
+                        key,
+                        "a request cannot have both twice and %s: remove one of them"
+                                .formatted(key));
+            }
+        }
         return new Flow.Step(
-                call,
-                keep,
-                step.flag("changes").orElse(!call.isSafe()),
-                step.choice("twice", Twice.class).orElse(Twice.NEVER));
+                call, keep, changes, step.choice("twice", Twice.class).orElse(Twice.NEVER));
     }
 
     private Keep keep(Section all, String name) {

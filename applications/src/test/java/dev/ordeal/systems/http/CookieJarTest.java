@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class CookieJarTest {
     private static final HttpSession.Request REQUEST =
-            new HttpSession.Request("GET", "/account", Map.of(), "");
+            new HttpSession.Request("GET", "/account", Map.of(), Payload.NONE);
 
     /// Far from any real date on which this test will run.
     private Instant time = Instant.parse("2001-06-09T10:18:00Z");
@@ -76,6 +76,6 @@ final class CookieJarTest {
     }
 
     private static HttpSession.Response setting(String cookie) {
-        return new HttpSession.Response(200, Map.of(), List.of(cookie), "", false);
+        return new HttpSession.Response(200, Map.of(), List.of(cookie), "", false, "");
     }
 }

@@ -2,7 +2,6 @@ package dev.ordeal.systems.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.systems.ScriptedServer;
@@ -34,9 +33,10 @@ final class HttpCallTest {
                         "/",
                         Map.of(),
                         "",
-                        TextNode.valueOf(""),
+                        RequestBody.NONE,
                         STATUSES,
-                        new HttpCall.Reading("", false, ""));
+                        new HttpCall.Reading("", false, "", HttpCall.Dialect.PLAIN, false),
+                        Following.NONE);
         return new DescribedClient(
                 Map.of("read", new DescribedOperation(call, null, "", false, false)),
                 null,

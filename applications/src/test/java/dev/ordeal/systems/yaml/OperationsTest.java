@@ -164,7 +164,7 @@ final class OperationsTest {
     @Test
     void aBrokenConnectionIsNeitherAFailureNorRetried() throws Exception {
         String order = "operations: {order: {http: POST /}}";
-        assertThatThrownBy(() -> invoke(order, ORDER)).isInstanceOf(IOException.class);
+        assertThat(invoke(order, ORDER)).isInstanceOf(Completion.Unknown.class);
         assertThat(requests).hasSize(1);
         server.stop(0);
         assertThat(invoke(order, ORDER)).isInstanceOf(Completion.Failed.class);

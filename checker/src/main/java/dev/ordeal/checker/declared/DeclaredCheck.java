@@ -8,6 +8,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,19 +72,27 @@ public record DeclaredCheck(
         }
     }
 
+    /// The reads of one round.
+    ///
+    /// @param optional read afterwards, with one attempt each: values that nobody sent, and those of interrupted flows and second copies
+    @Internal
+    public record Reads(List<Read> required, List<Read> optional) {
+        static Reads of(Stream<Read> required, Stream<Read> optional) {
+            Set<Read> distinct = required.collect(Collectors.toCollection(LinkedHashSet::new));
+            return new Reads(
+                    List.copyOf(distinct),
+                    optional.distinct().filter(read -> !distinct.contains(read)).toList());
+        }
+    }
+
     /// What has to be read after these operations.
     public List<Read> reads(History history) {
         return promise.reads(this, history).distinct().toList();
     }
 
-    /// What is read after [#reads], with one attempt each: values that nobody sent, and those of interrupted flows and second copies.
     @Internal
-    public List<Read> optionalReads(History history) {
-        Set<Read> required = Set.copyOf(reads(history));
-        return promise.optionalReads(this, history)
-                .distinct()
-                .filter(read -> !required.contains(read))
-                .toList();
+    public Reads allReads(History history) {
+        return promise.allReads(this, history);
     }
 
     /// Judges a history that has the reads, and [exact values][History#hasStrictTypes].

@@ -25,12 +25,13 @@ public record Each(String operation, int afterStep, boolean readsOtherResource) 
     }
 
     @Override
-    public Stream<DeclaredCheck.Read> optionalReads(DeclaredCheck check, History history) {
-        return new ExpectedRows(this, check, history).optionalReads();
+    public DeclaredCheck.Reads allReads(DeclaredCheck check, History history) {
+        ExpectedRows expected = new ExpectedRows(this, check, history);
+        return DeclaredCheck.Reads.of(expected.reads(), expected.optionalReads());
     }
 
     @Override
     public String inspect(Inspection inspection) {
-        return new ExpectedRows(this, inspection.check, inspection.history).inspect(inspection);
+        return inspection.expectedRows(this).inspect(inspection);
     }
 }

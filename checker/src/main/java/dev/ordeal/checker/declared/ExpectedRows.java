@@ -173,7 +173,7 @@ final class ExpectedRows {
                                 check.conditionText(lookup.identity()),
                                 lookup.text(),
                                 Cells.shown(answer.rows())));
-        if (!lookup.rowsIn(answer).isEmpty()) {
+        if (!lookup.rowsIn(answer).isEmpty() || !inspection.requireWhole(answer)) {
             return;
         }
         if (mistyped.isPresent() && !answer.rows().isEmpty()) {
@@ -203,21 +203,22 @@ final class ExpectedRows {
     }
 
     private static void expectNoRow(Lookup lookup, Inspection inspection) {
-        inspection
-                .answer(lookup.read())
-                .filter(answer -> !lookup.rowsIn(answer).isEmpty())
-                .ifPresent(answer ->
-                        inspection.wrong(
-                                "refused but done",
-                                "%s was reported as not done, but has the row %s"
-                                        .formatted(
-                                                lookup.text(),
-                                                Cells.shown(lookup.rowsIn(answer).getFirst())),
-                                OffendingRows.of(
-                                        "no row",
-                                        lookup.text() + " was reported as not done, but has a row",
-                                        lookup.rowsIn(answer)),
-                                () -> Stream.of(lookup.call(), answer.read())));
+        Inspection.Answer answer = inspection.answer(lookup.read()).orElse(null);
+        if (answer == null) {
+            return;
+        }
+        List<JsonNode> rows = lookup.rowsIn(answer);
+        if (rows.isEmpty()) {
+            boolean unused = inspection.requireWhole(answer);
+            return;
+        }
+        inspection.wrong(
+                "refused but done",
+                "%s was reported as not done, but has the row %s"
+                        .formatted(lookup.text(), Cells.shown(rows.getFirst())),
+                OffendingRows.of(
+                        "no row", lookup.text() + " was reported as not done, but has a row", rows),
+                () -> Stream.of(lookup.call(), answer.read()));
     }
 
     /// Other values alone are no duplicate, because a token or a time may differ. Each copy must have a row of its own.
@@ -229,9 +230,10 @@ final class ExpectedRows {
         List<JsonNode> ofFirst = inspection.rowsOf(copy.first);
         List<JsonNode> ofSecond = copy.second.rowsIn(answer);
         if (copy.first.identity().equals(copy.second.identity())) {
+            boolean unused = inspection.requireWhole(answer);
             ofFirst = withValuesOf(copy.first, copy.different, ofFirst);
             ofSecond = withValuesOf(copy.second, copy.different, ofSecond);
-        } else if (ofSecond.isEmpty() && copy.needsARow) {
+        } else if (ofSecond.isEmpty() && inspection.requireWhole(answer) && copy.needsARow) {
             reportLost(copy.second, answer, inspection);
         }
         if (!ofFirst.isEmpty() && !ofSecond.isEmpty() && !ofFirst.containsAll(ofSecond)) {

@@ -39,6 +39,9 @@ public final class Inspection {
     private final List<Inspection> earlierRounds;
     private final boolean hasPassedEarlierRun;
 
+    /// Null until an `each` check asks the first round for it.
+    private @Nullable ExpectedRows expectedRows;
+
     final List<Evidence> wrong = new ArrayList<>();
     final List<Evidence> missing = new ArrayList<>();
     final List<Evidence> unclear = new ArrayList<>();
@@ -123,6 +126,17 @@ public final class Inspection {
         return round;
     }
 
+    /// They follow from the load alone, so all rounds share them.
+    ExpectedRows expectedRows(Each promise) {
+        if (!earlierRounds.isEmpty()) {
+            return earlierRounds.getFirst().expectedRows(promise);
+        }
+        if (expectedRows == null) {
+            expectedRows = new ExpectedRows(promise, check, history);
+        }
+        return expectedRows;
+    }
+
     /// A number has another type in an event than in an operation, so reads are compared by their texts.
     private static List<?> identity(@Nullable Object key, Map<?, ?> values) {
         Map<String, String> texts = new HashMap<>();
@@ -184,6 +198,17 @@ public final class Inspection {
                                 round.missing.isEmpty()
                                         && round.unclear.isEmpty()
                                         && round.doubts.isEmpty());
+    }
+
+    /// Whether an answer is the whole list. If it is not, the check is undecided at best.
+    boolean requireWhole(Answer answer) {
+        String pages = history.responses(answer.read.index()).nextPage();
+        if (!pages.isEmpty()) {
+            undecided(
+                    "the response names a next page, so it is not the whole list. Write  pages: %s  in the check, or  pages: false  if the first page has all that matters"
+                            .formatted(pages));
+        }
+        return pages.isEmpty();
     }
 
     /// The answers to all reads, with the rows that `where` selects.

@@ -23,10 +23,9 @@ public sealed interface Promise permits NoRows, Each, Unique, Total {
         return check.wholeReads(history);
     }
 
-    /// See [DeclaredCheck#optionalReads].
     @Internal
-    default Stream<DeclaredCheck.Read> optionalReads(DeclaredCheck check, History history) {
-        return Stream.empty();
+    default DeclaredCheck.Reads allReads(DeclaredCheck check, History history) {
+        return DeclaredCheck.Reads.of(reads(check, history), Stream.empty());
     }
 
     /// Reports what is wrong or undecided, and returns the sentence for the case that nothing is.

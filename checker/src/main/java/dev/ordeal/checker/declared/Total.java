@@ -52,6 +52,9 @@ public record Total(
     @Override
     public String inspect(Inspection inspection) {
         for (Inspection.Answer answer : inspection.answers()) {
+            if (!inspection.requireWhole(answer)) {
+                continue;
+            }
             total(answer.rows())
                     .ifPresentOrElse(
                             total -> compare(total, answer, inspection),

@@ -27,6 +27,11 @@ final class UnsentLookups {
     private static final int DISTANCE = 1_000_000;
 
     private static final Pattern NUMBERED = Pattern.compile("(\\D*)(\\d{1,18}(\\.\\d+)?)");
+
+    /// A kept URL has its id in the last segment of its path, or at the end of its query.
+    private static final Pattern URL =
+            Pattern.compile("((?:https?://[^/]+)?/(?:.*[/=])?)([^/=]+?)((?:\\.[a-z]+)?/?)");
+
     private static final List<String> ALPHABETS =
             List.of(
                     "0123456789",
@@ -78,6 +83,16 @@ final class UnsentLookups {
     /// A value of the same form that is not taken, and another one for each number.
     static Object unsentValue(Object model, Set<String> taken, int number) {
         String text = Cells.text(model);
+        Matcher url = URL.matcher(text);
+        if (url.matches()) {
+            Set<String> ids =
+                    taken.stream()
+                            .map(URL::matcher)
+                            .filter(Matcher::matches)
+                            .map(other -> other.group(2))
+                            .collect(Collectors.toSet());
+            return url.group(1) + unsentValue(url.group(2), ids, number) + url.group(3);
+        }
         Matcher numbered = NUMBERED.matcher(text);
         if (numbered.matches()) {
             BigDecimal next =

@@ -6,9 +6,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.UndecidedReason;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
 import java.time.Duration;
@@ -29,6 +31,7 @@ class LookupsTest {
 
     private final HistoryInMemory log = new HistoryInMemory();
     private long now;
+    private Responses responses = Responses.NONE;
 
     LookupsTest() {
         for (String value : List.of("1", "2")) {
@@ -54,7 +57,7 @@ class LookupsTest {
             throws JsonProcessingException {
         History load = log.exactHistory();
         for (DeclaredCheck.Read read :
-                Stream.concat(check.reads(load).stream(), check.optionalReads(load).stream())
+                Stream.concat(check.reads(load).stream(), check.allReads(load).optional().stream())
                         .toList()) {
             long process = ++now;
             log.invoke(
@@ -65,7 +68,8 @@ class LookupsTest {
                 log.info(++now, process, read.f(), null, "HTTP 500");
             } else {
                 Object json = new ObjectMapper().readValue(answer, Object.class);
-                log.ok(++now, process, read.f(), null, new Result.Value(json), -1);
+                log.responded(++now, process, responses);
+                log.ok(now, process, read.f(), null, new Result.Value(json), -1);
             }
         }
     }
@@ -189,5 +193,45 @@ class LookupsTest {
         EarlierResult passed = new EarlierResult(true, null, List.of());
         assertThat(check.judge(log.exactHistory(), PATIENCE, passed).verdict().label())
                 .isEqualTo("valid");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "each,   '[{\"id\":1},{\"id\":2}]', valid",
+        "each,   '[{\"id\":1}]',            undecided",
+        "unique, '[{\"id\":1},{\"id\":2}]', undecided",
+        "unique, '[{\"id\":1},{\"id\":1}]', violated",
+        "total,  '[{\"id\":2}]',            undecided",
+        "total,  '[{\"id\":9}]',            undecided"
+    })
+    void aFirstPageProvesOnlyWhatItHas(String kind, String page, String verdict)
+            throws JsonProcessingException {
+        responses = new Responses(200, List.of(), null, 0, "{next: Link}");
+        DeclaredCheck check =
+                switch (kind) {
+                    case "each" -> check(new Each("buy"), Map.of("/id", "{value}"), "false");
+                    case "unique" -> check(new Unique(List.of("/id"), ""), Map.of(), "false");
+                    default ->
+                            check(
+                                    new Total(new TreeMap<>(Map.of("buy", "1")), "0", "/id", false),
+                                    Map.of(),
+                                    "false");
+                };
+        read(check, id -> page);
+
+        Verdict found = check.judge(log.exactHistory(), PATIENCE).verdict();
+        assertThat(found.label()).isEqualTo(verdict);
+        assertThat(found.sentence().contains("pages: {next: Link}"))
+                .isEqualTo(verdict.equals("undecided"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://10.0.0.1:8000/orders/17/, http://10.0.0.1:8000/orders/1000018/",
+        "/v2/orders/17.json,              /v2/orders/1000018.json",
+        "/v2/?order=17,                   /v2/?order=1000018"
+    })
+    void anUnsentUrlDiffersOnlyInItsId(String kept, String unsent) {
+        assertThat(UnsentLookups.unsentValue(kept, Set.of(kept), 1)).isEqualTo(unsent);
     }
 }

@@ -17,8 +17,19 @@ public final class ResponseLog {
     private String nextPage = "";
     private @Nullable ErrorKind errorKind;
 
-    public synchronized void add(Responses.Response response) {
-        all.add(response);
+    /// Notes a request, on which the outcome now rests. Returns its number.
+    ///
+    /// @param step and `copy` as in [Responses.Response]
+    public synchronized int sent(int step, int copy) {
+        all.add(new Responses.Response(step, copy, 0));
+        decidedBy(0, 0, "");
+        errorKind = null;
+        return all.size() - 1;
+    }
+
+    public synchronized void received(int request, int status) {
+        Responses.Response pending = all.get(request);
+        all.set(request, new Responses.Response(pending.step(), pending.copy(), status));
     }
 
     /// Notes the response on which the outcome rests so far.

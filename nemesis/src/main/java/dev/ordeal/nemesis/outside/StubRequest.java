@@ -12,8 +12,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.net.URLDecoder;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// A complete request to a stub.
 ///
@@ -56,26 +58,37 @@ record StubRequest(
         try {
             return JSON.readTree(body);
         } catch (IOException notJson) {
-            return header("Content-Type").toLowerCase(Locale.ROOT).contains("x-www-form-urlencoded")
+            String type = header("Content-Type");
+            return type.toLowerCase(Locale.ROOT).contains("x-www-form-urlencoded")
                     ? form(body)
-                    : TextNode.valueOf(body);
+                    : MultipartForm.read(type, body)
+                            .<JsonNode>map(StubRequest::object)
+                            .orElse(TextNode.valueOf(body));
         }
     }
 
-    /// The values of a repeated name become a list.
     private static ObjectNode form(String encoded) {
+        return object(
+                Stream.of(encoded.split("&", -1))
+                        .filter(pair -> !pair.isEmpty())
+                        .map(pair -> pair.split("=", 2))
+                        .map(parts ->
+                                Map.<String, JsonNode>entry(
+                                        urlDecode(parts[0]),
+                                        TextNode.valueOf(
+                                                parts.length == 2 ? urlDecode(parts[1]) : "")))
+                        .toList());
+    }
+
+    /// The values of a repeated name become a list.
+    private static ObjectNode object(List<Map.Entry<String, JsonNode>> pairs) {
         ObjectNode fields = JSON.createObjectNode();
-        for (String pair : encoded.split("&", -1)) {
-            if (pair.isEmpty()) {
-                continue;
-            }
-            String[] parts = pair.split("=", 2);
-            String name = urlDecode(parts[0]);
-            String value = parts.length == 2 ? urlDecode(parts[1]) : "";
-            switch (fields.get(name)) {
-                case null -> fields.put(name, value);
-                case ArrayNode values -> values.add(value);
-                case JsonNode first -> fields.putArray(name).add(first).add(value);
+        for (var pair : pairs) {
+            switch (fields.get(pair.getKey())) {
+                case null -> fields.set(pair.getKey(), pair.getValue());
+                case ArrayNode values -> values.add(pair.getValue());
+                case JsonNode first ->
+                        fields.putArray(pair.getKey()).add(first).add(pair.getValue());
             }
         }
         return fields;

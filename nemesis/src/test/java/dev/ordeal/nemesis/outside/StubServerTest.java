@@ -75,6 +75,36 @@ final class StubServerTest {
     }
 
     @Test
+    void aMultipartFormHasItsFieldsWhateverItsBoundary() throws IOException {
+        String form =
+                """
+                --B\r
+                Content-Disposition: form-data; name="order"\r
+                \r
+                7\r
+                --B\r
+                content-disposition: form-data; filename="a.txt"; name=bill\r
+                Content-Type: text/plain\r
+                \r
+                one\r
+                \r
+                two\r
+                --B--\r
+                """;
+        for (String boundary : List.of("first", "retry")) {
+            String headers =
+                    "Idempotency-Key: a\r\nContent-Type: multipart/form-data; boundary=" + boundary;
+            assertThat(send(post("/charges", headers, form.replace("--B", "--" + boundary))))
+                    .startsWith("HTTP/1.1 200");
+        }
+
+        assertThat(services.requests("charges"))
+                .singleElement()
+                .hasToString(
+                        "{\"order\":\"7\",\"bill\":{\"filename\":\"a.txt\",\"data\":\"one\\r\\n\\r\\ntwo\"}}");
+    }
+
+    @Test
     void eachRequestWithoutAKeyOrWithANewOneHasAnEffect() throws IOException {
         assertThat(send(charge("", 7) + charge("", 7) + charge("a", 7) + charge("b", 7)))
                 .contains("ch_4");

@@ -99,7 +99,9 @@ class FlowChecksTest {
         Verdict judge(DeclaredCheck check) {
             History load = history(List.of());
             List<DeclaredCheck.Read> reads =
-                    Stream.concat(check.reads(load).stream(), check.optionalReads(load).stream())
+                    Stream.concat(
+                                    check.reads(load).stream(),
+                                    check.allReads(load).optional().stream())
                             .toList();
             return check.judge(history(reads), Duration.ZERO).verdict();
         }

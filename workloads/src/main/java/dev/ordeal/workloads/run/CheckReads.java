@@ -4,6 +4,7 @@ import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -18,6 +19,9 @@ final class CheckReads {
     private static final long POLL_NANOS = 50_000_000L;
     private static final long RETRY_NANOS = 2_000_000_000L;
 
+    /// A server that keeps asking for patience gets this much of it since its last answer.
+    private static final long MAX_RETRY_AFTER_NANOS = 600_000_000_000L;
+
     private final Clients clients;
     private final Scheduler scheduler;
     private final long limitNanos;
@@ -30,7 +34,11 @@ final class CheckReads {
     private int nextClient;
     private long lastAnswerNanos;
 
+    /// The end of the latest wait that a server has asked for.
+    private long retryAfterNanos = Long.MIN_VALUE;
+
     private boolean retries = true;
+    private boolean honoursRetryAfter = true;
 
     /// @param limitNanos the round ends when nothing was answered for this long
     CheckReads(Clients clients, Scheduler scheduler, long limitNanos) {
@@ -39,7 +47,13 @@ final class CheckReads {
         this.limitNanos = limitNanos;
     }
 
-    /// As [#run], with one attempt for each read.
+    /// For plans before version 7.
+    CheckReads ignoringRetryAfter() {
+        honoursRetryAfter = false;
+        return this;
+    }
+
+    /// As [#run], with one attempt for each read, unless the server says when to come again.
     CompletableFuture<Void> runOnce(List<DeclaredCheck.Read> reads) {
         retries = false;
         return run(reads);
@@ -75,7 +89,7 @@ final class CheckReads {
         if (queue.isEmpty()) {
             return;
         }
-        if (scheduler.nanos() - lastAnswerNanos > limitNanos) {
+        if (scheduler.nanos() - Math.max(lastAnswerNanos, retryAfterNanos) > limitNanos) {
             end(queue.size());
             return;
         }
@@ -84,25 +98,39 @@ final class CheckReads {
         Optional<ClientSlot> client =
                 owner(read).or(() -> clients.free(nextClient, operation)).filter(ClientSlot::free);
         if (client.isPresent()) {
-            clients.begin(client.get(), operation, completion -> completed(queue, completion));
+            clients.send(client.get(), operation, result -> completed(queue, result));
         } else {
             var unused = scheduler.after(POLL_NANOS, () -> sendNext(queue));
         }
     }
 
-    private void completed(Deque<DeclaredCheck.Read> queue, Completion completion) {
+    private void completed(Deque<DeclaredCheck.Read> queue, CallResult result) {
         DeclaredCheck.Read read = queue.removeFirst();
-        if (completion instanceof Completion.Ok) {
+        boolean isAnswered = result.completion() instanceof Completion.Ok;
+        if (isAnswered) {
             lastAnswerNanos = scheduler.nanos();
         }
-        if (completion instanceof Completion.Ok || !retries) {
+        long askedNanos = isAnswered ? 0 : askedWaitNanos(result);
+        if (isAnswered || (!retries && askedNanos == 0)) {
             end(1);
             sendNext(queue);
         } else {
             nextClient++;
             queue.add(read);
-            var unused = scheduler.after(RETRY_NANOS, () -> sendNext(queue));
+            if (askedNanos > 0) {
+                retryAfterNanos = Math.max(retryAfterNanos, scheduler.nanos() + askedNanos);
+            }
+            var unused = scheduler.after(Math.max(RETRY_NANOS, askedNanos), () -> sendNext(queue));
         }
+    }
+
+    /// The `Retry-After` of a response; 0 if it has none, or asks for too much.
+    private long askedWaitNanos(CallResult result) {
+        long asked = Duration.ofSeconds(result.responses().retryAfterSeconds()).toNanos();
+        return honoursRetryAfter
+                        && scheduler.nanos() + asked - lastAnswerNanos <= MAX_RETRY_AFTER_NANOS
+                ? asked
+                : 0;
     }
 
     private void end(int reads) {

@@ -78,13 +78,15 @@ final class FinalRounds {
 
     private CompletableFuture<Void> read(List<DeclaredCheck> checks) {
         History history = draft.history();
+        List<DeclaredCheck.Reads> all =
+                checks.stream().map(check -> check.allReads(history)).toList();
         List<DeclaredCheck.Read> required =
-                checks.stream().flatMap(check -> check.reads(history).stream()).toList();
+                all.stream().flatMap(each -> each.required().stream()).toList();
+        if (hasLegacyReads) {
+            return reads.get().ignoringRetryAfter().run(required);
+        }
         List<DeclaredCheck.Read> optional =
-                checks.stream()
-                        .filter(check -> !hasLegacyReads)
-                        .flatMap(check -> check.optionalReads(history).stream())
-                        .toList();
+                all.stream().flatMap(each -> each.optional().stream()).toList();
         return reads.get().run(required).thenCompose(done -> reads.get().runOnce(optional));
     }
 

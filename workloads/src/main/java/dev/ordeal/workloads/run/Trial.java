@@ -169,8 +169,9 @@ public final class Trial {
     private void read(List<DeclaredCheck> declared) {
         History sent = draft.history();
         for (DeclaredCheck check : declared) {
-            check.reads(sent).forEach(this::send);
-            for (DeclaredCheck.Read read : check.optionalReads(sent)) {
+            DeclaredCheck.Reads reads = check.allReads(sent);
+            reads.required().forEach(this::send);
+            for (DeclaredCheck.Read read : reads.optional()) {
                 send(read);
                 transcript.amendLast(List.of(), /* isOptional= */ true);
             }

@@ -1,0 +1,75 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.Service;
+import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.nemesis.system.TestedSystem.Port;
+import dev.ordeal.systems.operations.OwnServices;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/// The servers of a description, as the clients of one node reach them.
+record DescribedServices(Description description, Placement node) implements OwnServices {
+    private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "[::1]");
+
+    @Override
+    public Optional<Server> at(String host, int port) throws IOException {
+        Services services = ServiceDescription.services(description.services, description.nodes);
+        Address own = node.address(TestedSystem.CLIENT);
+        for (var other : node.addresses().entrySet()) {
+            for (Address address : other.getValue().values()) {
+                if (address.port() == port && address.host().equals(host)) {
+                    return Optional.of(
+                            new Server(address, isSameService(services, other.getKey())));
+                }
+            }
+        }
+        Service ownService = serviceOf(services, node.id());
+        String ownName =
+                description.attached instanceof ComposedNodes containers
+                        ? containers.service(node.id())
+                        : ownService.name();
+        boolean isClientPort =
+                port == own.port()
+                        || ownService.ports().contains(new Port(TestedSystem.CLIENT, port));
+        if (isClientPort && (LOOPBACK.contains(host) || host.equals(ownName))) {
+            return Optional.of(new Server(own, true));
+        }
+        if (description.attached instanceof ComposedNodes containers) {
+            return containers.hasService(host)
+                    ? Optional.of(new Server(containers.address(host, port), host.equals(ownName)))
+                    : Optional.empty();
+        }
+        return byName(services, host, port);
+    }
+
+    /// The first node of a service stands for it.
+    private Optional<Server> byName(Services services, String host, int port) {
+        for (NodeId other : node.addresses().keySet()) {
+            Service service = serviceOf(services, other);
+            if (host.equals(other.name()) || host.equals(service.name())) {
+                return service.ports().stream()
+                        .filter(known -> known.number() == port)
+                        .findFirst()
+                        .map(known ->
+                                new Server(
+                                        node.address(other, known.name()),
+                                        isSameService(services, other)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isSameService(Services services, NodeId other) {
+        return serviceOf(services, other).equals(serviceOf(services, node.id()));
+    }
+
+    /// A run may have more numbered nodes than the description.
+    private static Service serviceOf(Services services, NodeId node) {
+        return services.areNamed() ? services.of(node) : services.all().getFirst();
+    }
+}
