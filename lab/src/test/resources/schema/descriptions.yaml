@@ -43,6 +43,7 @@ outside:
 checks:
   no orphans: {no_rows: select id from orphans}
   stored: {each: order, http: "GET /orders/{value}", after_step: 1}
+  no crashes: {no_errors: [5xx]}
   charged once: {unique: /id, in: charges}
   booked: {command: [python3, booked.py], wait: true}
   counted: {total: order, sql: select count(*) from orders}

@@ -27,7 +27,12 @@ final class SessionClient {
         this(sessions, sessions.of(process), process, http, services);
     }
 
-    private SessionClient(Sessions sessions, Session session, long process, HttpSession http, OwnServices services) {
+    private SessionClient(
+            Sessions sessions,
+            Session session,
+            long process,
+            HttpSession http,
+            OwnServices services) {
         this.sessions = sessions;
         this.session = session;
         this.process = process;
@@ -38,7 +43,9 @@ final class SessionClient {
     /// This client, in the session of the user whose operation it is.
     SessionClient forUserOf(Operation operation) {
         Session user = sessions.of(operation, session);
-        return user.equals(session) ? this : new SessionClient(sessions, user, process, http, services);
+        return user.equals(session)
+                ? this
+                : new SessionClient(sessions, user, process, http, services);
     }
 
     /// Logs in if the call needs that, and adds all kept values to the variables. Returns why the call cannot be sent.

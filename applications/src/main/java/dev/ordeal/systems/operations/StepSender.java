@@ -1,6 +1,5 @@
 package dev.ordeal.systems.operations;
 
-import java.util.Objects;
 import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.Responses;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;

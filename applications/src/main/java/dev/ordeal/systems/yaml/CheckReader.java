@@ -2,6 +2,7 @@ package dev.ordeal.systems.yaml;
 
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.Each;
+import dev.ordeal.checker.declared.NoErrors;
 import dev.ordeal.checker.declared.NoRows;
 import dev.ordeal.checker.declared.Promise;
 import dev.ordeal.checker.declared.Total;
@@ -27,6 +28,7 @@ final class CheckReader {
     static final String NAME_IN_MESSAGES = "the check";
 
     private static final String NO_ROWS = "no_rows";
+    private static final String NO_ERRORS = "no_errors";
     private static final String EACH = "each";
     private static final String UNIQUE = "unique";
     private static final String TOTAL = "total";
@@ -59,11 +61,14 @@ final class CheckReader {
 
     /// Empty if it is not clear which kind of check it is.
     Optional<DeclaredCheck> read() {
+        if (check.has(NO_ERRORS)) {
+            return Optional.of(noErrors());
+        }
         List<String> kinds = Stream.of(NO_ROWS, EACH, UNIQUE, TOTAL).filter(check::has).toList();
         if (kinds.size() != 1) {
             checks.problem(
                     name,
-                    "a check must be a command such as [python3, stock.py], or have exactly one of no_rows, each, unique, total and command");
+                    "a check must be a command such as [python3, stock.py], or have exactly one of no_rows, each, unique, total, no_errors and command");
             return Optional.empty();
         }
         if (Stream.of(NO_ROWS, "sql", "http", "in").filter(check::has).count() != 1) {
@@ -109,6 +114,24 @@ final class CheckReader {
                         where,
                         waits.orElse(!findsDuplicates),
                         waits.isPresent()));
+    }
+
+    private DeclaredCheck noErrors() {
+        List<String> statuses = check.oneOrMore(NO_ERRORS);
+        if (!statuses.stream()
+                .allMatch(status -> status.matches("[2-5](\\d\\d|xx)|" + NoErrors.NO_RESPONSE))) {
+            check.problem(
+                    NO_ERRORS,
+                    "no_errors must list statuses such as 500 or 5xx, or no-response; not "
+                            + statuses);
+        }
+        check.nothingElse();
+        return new DeclaredCheck(
+                name,
+                new NoErrors(statuses),
+                new DeclaredCheck.Source(false, false, List.of()),
+                new TreeMap<>(),
+                false);
     }
 
     Optional<String> route() {

@@ -2,6 +2,7 @@ package dev.ordeal.systems.yaml;
 
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.declared.DeclaredCheck;
+import dev.ordeal.checker.declared.NoErrors;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.FinalChecks;
 import dev.ordeal.nemesis.system.OwnLoad;
@@ -104,7 +105,8 @@ final class ChecksSection {
                 declared.stream()
                         .filter(check ->
                                 workload.equals(OwnLoad.OPERATIONS)
-                                        || check.promise().operations().isEmpty())
+                                        || (check.promise().operations().isEmpty()
+                                                && !(check.promise() instanceof NoErrors)))
                         .toList();
         boolean lastOnlyRead =
                 own.last().stream()

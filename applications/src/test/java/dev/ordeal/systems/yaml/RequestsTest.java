@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -234,7 +235,7 @@ final class RequestsTest {
                     case "zstd" -> new ZstdOutputStream(bytes);
                     default -> bytes;
                 }) {
-            out.write((start + "café").getBytes(charset));
+            out.write((start + "café").getBytes(Charset.forName(charset)));
         }
         String headers =
                 "|Content-Encoding: %s|Content-Type: text/html; %s"

@@ -13,9 +13,10 @@ import java.util.stream.Stream;
     @JsonSubTypes.Type(value = NoRows.class, name = "no_rows"),
     @JsonSubTypes.Type(value = Each.class, name = "each"),
     @JsonSubTypes.Type(value = Unique.class, name = "unique"),
-    @JsonSubTypes.Type(value = Total.class, name = "total")
+    @JsonSubTypes.Type(value = Total.class, name = "total"),
+    @JsonSubTypes.Type(value = NoErrors.class, name = "no_errors")
 })
-public sealed interface Promise permits NoRows, Each, Unique, Total {
+public sealed interface Promise permits NoRows, Each, Unique, Total, NoErrors {
     /// The names of the operations that it is about.
     Set<String> operations();
 

@@ -5,6 +5,7 @@ import static dev.ordeal.results.report.Descriptions.cut;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.record.RecordedLogs;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -62,8 +63,13 @@ final class CommonError {
 
     /// The first exception that was logged while an operation ran, preferably by its own node.
     static Optional<String> logged(ReportedRun run, Operation operation) {
-        long untilNanos = run.endOf(operation) + LATE_NANOS;
-        return run.logLines().lines().stream()
+        return logged(run.logLines().lines(), operation, run.endOf(operation));
+    }
+
+    static Optional<String> logged(
+            List<RecordedLogs.Line> lines, Operation operation, long endedNanos) {
+        long untilNanos = endedNanos + LATE_NANOS;
+        return lines.stream()
                 .filter(line ->
                         line.atNanos() >= operation.invokedNanos() && line.atNanos() <= untilNanos)
                 .sorted(Comparator.comparing(line -> !line.node().equals(operation.node())))

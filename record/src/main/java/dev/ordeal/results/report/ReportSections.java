@@ -52,6 +52,7 @@ final class ReportSections {
                             "When it became inevitable",
                             false,
                             ReportSections::inevitability),
+                    new Ours("statuses", StatusCounts.HEADING, false, ReportSections::statuses),
                     new Ours("checks", "What was checked", false, ReportSections::checks),
                     new Ours(
                             "facts",
@@ -107,6 +108,16 @@ final class ReportSections {
                         .sorted(Comparator.comparingInt(i -> rank(findings.get(i))))
                         .toList();
         return shown.isEmpty() ? Optional.empty() : Optional.of(shown);
+    }
+
+    private record Statuses(List<List<String>> table, List<String> warnings) {}
+
+    private static Optional<?> statuses(ReportedRun run) {
+        return Optional.of(
+                        new Statuses(
+                                StatusCounts.of(run.history()).table(),
+                                ErrorWarnings.in(run.judgement())))
+                .filter(statuses -> !statuses.table.isEmpty());
     }
 
     private record Branches(

@@ -92,6 +92,7 @@ public final class TextReport {
         run.telling().ifPresent(story -> report.part("What happened", story.course()));
         run.diagram(MAX_MESSAGES).ifPresent(report::messages);
         report.checks(judgement);
+        report.part(StatusCounts.HEADING, StatusCounts.of(run.history()).lines());
         report.strikes(run.timeline.strikes(), verdict);
         report.figures(run.figures, run.timeline.okPerSecond(run.history()));
         run.facts().ifPresent(facts -> report.commands(facts, verdict, run.commandForProcesses()));

@@ -1,5 +1,7 @@
 package dev.ordeal.results.site;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.results.page.HtmlPage;
@@ -8,6 +10,7 @@ import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.results.report.StatusCounts;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Path;
@@ -74,22 +77,34 @@ public record SearchPage(
     ///
     /// @param tries how many were counted: a search that an earlier release began has more
     /// @param struck for each node and kind of fault, the tries in which that took effect
+    /// @param warnings for each HTTP status that no fault explains, that of the first try with it
     public record Tested(
             int tries,
             Map<String, Count> checks,
             Map<String, Count> assertions,
-            Map<String, Map<String, Count>> struck)
+            Map<String, Map<String, Count>> struck,
+            StatusCounts statuses,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> warnings)
             implements Serializable {
-        public static final Tested NONE = new Tested(0, Map.of(), Map.of(), Map.of());
+        public static final Tested NONE =
+                new Tested(0, Map.of(), Map.of(), Map.of(), StatusCounts.NONE, Map.of());
+
+        public Tested {
+            statuses = Objects.requireNonNullElse(statuses, StatusCounts.NONE);
+        }
 
         public Tested plus(Tested other) {
             Map<String, Map<String, Count>> both = new TreeMap<>(struck);
             other.struck.forEach((service, faults) -> both.merge(service, faults, Tested::sum));
+            Map<String, String> firstWarnings = new TreeMap<>(other.warnings);
+            firstWarnings.putAll(warnings);
             return new Tested(
                     tries + other.tries,
                     sum(checks, other.checks),
                     sum(assertions, other.assertions),
-                    both);
+                    both,
+                    statuses.plus(other.statuses),
+                    firstWarnings);
         }
 
         private static Map<String, Count> sum(Map<String, Count> one, Map<String, Count> other) {

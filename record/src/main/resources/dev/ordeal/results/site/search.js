@@ -40,6 +40,11 @@
   section("checks", "Checks and assertions", counts("Check", "Decided in", tested.checks), counts("Assertion", "Reached in", tested.assertions),
     tested.tries < total ? hint(`Only ${count(tested.tries)} of ${tries(total)} are counted here, because the search was resumed.`) : null);
 
+  const [statusHead, ...statusRows] = tested.statuses.table;
+  if (statusHead) {
+    section("statuses", "How the application answered", Object.values(tested.warnings).map((warning) => el("p", { class: "notice" }, "In one try, " + warning)), table(null, statusHead, statusRows));
+  }
+
   function cell(cells) {
     if (!cells.length) return "–";
     const tried = cells.filter((one) => one.tries).length;

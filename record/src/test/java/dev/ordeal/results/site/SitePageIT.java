@@ -2,10 +2,12 @@ package dev.ordeal.results.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.HttpOutcomes;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.page.Browser;
 import dev.ordeal.results.page.BrowserTab;
 import dev.ordeal.results.report.RunSummary;
+import dev.ordeal.results.report.StatusCounts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,7 +104,14 @@ final class SitePageIT {
                                 68,
                                 Map.of("sales", new SearchPage.Count(68, 1)),
                                 Map.of("a refund", new SearchPage.Count(0, 0)),
-                                Map.of()),
+                                Map.of(),
+                                new StatusCounts(
+                                        Map.of(
+                                                "buy",
+                                                Map.of(
+                                                        HttpOutcomes.Period.WITHOUT_FAULT,
+                                                        Map.of("403", 63)))),
+                                Map.of("HTTP 403", "63 operations got HTTP 403")),
                         List.of(
                                 new SearchPage.Cell("api", "call COMMIT", "kill", 3, 0),
                                 new SearchPage.Cell("db", "", "power", 0, 0)),
@@ -131,6 +140,11 @@ final class SitePageIT {
                         .containsExactly("sold twice");
                 assertThat(tab.texts("#checks td"))
                         .containsExactly("sales", "68 tries", "1 try", "a refund", "never", "–");
+                assertThat(tab.texts("#statuses td")).containsExactly("buy", "63 × 403");
+                assertThat(tab.texts("#statuses .notice"))
+                        .singleElement()
+                        .asString()
+                        .contains("HTTP 403");
                 assertThat(tab.texts("#grid td")).startsWith("api", "3", "–", "db", "–", "never");
                 assertThat(tab.texts("img")).isEmpty();
 

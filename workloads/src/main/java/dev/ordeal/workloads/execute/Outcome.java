@@ -39,13 +39,15 @@ public record Outcome(
     /// @param expected the "sometimes" assertions, and whether each one held
     /// @param usedFiles the paths that the programs started or read
     /// @param notes for the user, on what could not be observed
+    /// @param errorWarnings as [dev.ordeal.results.report.ErrorWarnings#of] gives them
     public record Trace(
             List<Event> events,
             List<ProgramTimers.Count> timers,
             SyscallCounter.Counts syscalls,
             Map<String, Boolean> expected,
             List<String> usedFiles,
-            List<String> notes) {
+            List<String> notes,
+            Map<String, String> errorWarnings) {
         static final Trace NONE =
                 new Trace(
                         List.of(),
@@ -53,7 +55,8 @@ public record Outcome(
                         SyscallCounter.Counts.NONE,
                         Map.of(),
                         List.of(),
-                        List.of());
+                        List.of(),
+                        Map.of());
     }
 
     public record Cut(Cause cause, String reason) {

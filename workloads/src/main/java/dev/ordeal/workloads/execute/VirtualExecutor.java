@@ -11,7 +11,9 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.EncryptedLinks;
 import dev.ordeal.results.record.RecordDigests;
+import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.report.ErrorWarnings;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Failure;
@@ -158,7 +160,8 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                                 earlierCalls.plus(SyscallFile.read(directory.path())),
                                 directory.expected(),
                                 RunInputs.takeUsedFiles(directory),
-                                EncryptedLinks.notes(directory))
+                                EncryptedLinks.notes(directory),
+                                ErrorWarnings.of(history, new RecordedLogs(directory, 0)))
                         : Outcome.Trace.NONE;
         return new Outcome(
                 record,

@@ -18,9 +18,11 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.report.ErrorWarnings;
 import dev.ordeal.results.report.HtmlReport;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.Reports;
@@ -101,7 +103,11 @@ public record JudgedRun(
     private static Judgement judgement(
             RunDirectory directory, RunRecord run, Judge judge, Bounds bounds) {
         RunFacts facts = directory.facts();
-        Judgement judgement = withTheBug(facts, judge.judge(run, bounds));
+        Judgement judgement =
+                ErrorWarnings.addTo(
+                        withTheBug(facts, judge.judge(run, bounds)),
+                        run.history(),
+                        new RecordedLogs(directory, facts.originNanos()));
         boolean simulated = facts.cluster().equals(ClusterKind.SIM.toString());
         return run.nodes().isEmpty() || simulated
                 ? new NodeLogs(directory, facts.originNanos(), run.history()).explain(judgement)

@@ -3,6 +3,8 @@ package dev.ordeal.workloads.cli.run;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.results.report.StatusCounts;
+import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.workloads.search.guided.Reach;
 import dev.ordeal.workloads.search.guided.SearchBounds;
 import dev.ordeal.workloads.search.guided.SearchSummary;
@@ -120,6 +122,14 @@ final class SearchText {
         out.printf(
                 "Behaviours: %s %s, of which %s were found in the second half: %s%n",
                 bars, total, late, advice);
+    }
+
+    static void printStatuses(SearchPage.Tested tested, PrintWriter out) {
+        List<String> lines = tested.statuses().lines();
+        if (!lines.isEmpty()) {
+            out.println(StatusCounts.HEADING + ", in all tries:");
+            lines.forEach(out::println);
+        }
     }
 
     static String verdict(SearchSummary summary) {

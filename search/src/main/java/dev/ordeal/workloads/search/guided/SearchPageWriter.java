@@ -7,6 +7,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.report.StatusCounts;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.workloads.execute.Outcome;
@@ -113,7 +114,9 @@ final class SearchPageWriter {
                 1,
                 checks,
                 assertions,
-                struck(outcome.history(), !outcome.judgement().violated().isEmpty()));
+                struck(outcome.history(), !outcome.judgement().violated().isEmpty()),
+                StatusCounts.of(outcome.history()),
+                outcome.trace().errorWarnings());
     }
 
     private static Map<String, Map<String, SearchPage.Count>> struck(

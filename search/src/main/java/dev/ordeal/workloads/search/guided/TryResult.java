@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param bugs of the unshrunk plan; empty unless it is violated
 /// @param maskingChecks the violated checks, if a check of the user got no verdict beside them. A violated run does not wait for late work
-/// @param warnings by the name of a check, its first one
+/// @param warnings by the name of a check or by a status, the first one
 /// @param cut why the run did not reach its end; null if it did
 /// @param usedFiles the paths that its programs started or read
 /// @param notes for the user, on what could not be observed
@@ -69,7 +69,7 @@ record TryResult(
     }
 
     private static Map<String, String> warnings(Outcome outcome) {
-        Map<String, String> warnings = new TreeMap<>();
+        Map<String, String> warnings = new TreeMap<>(outcome.trace().errorWarnings());
         for (Finding finding : outcome.judgement().findings()) {
             finding.details()
                     .warnings()

@@ -1,0 +1,130 @@
+package dev.ordeal.checker;
+
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
+import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Responses;
+import dev.ordeal.checker.history.RunPhase;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// The HTTP operations of a run, each with its status and with how it relates to the faults. The reads of checks are left out.
+@Internal
+public final class HttpOutcomes {
+    /// The history has a fault from when it is in force, and injecting it into real nodes takes time.
+    private static final long INJECTION_NANOS = 1_000_000_000L;
+
+    private static final long RECOVERY_NANOS = 2_000_000_000L;
+
+    public enum Period {
+        /// Before the first fault. Later ones may have left something behind, such as a dead connection in a pool.
+        WITHOUT_FAULT,
+        DURING_FAULT,
+        AFTER_FAULT
+    }
+
+    /// One operation.
+    ///
+    /// @param status of its error if it has one, otherwise the deciding one; 0 without a response
+    /// @param isError whether its description gives that response no regular meaning
+    /// @param step of a flow at which the error came, or [Responses#LOGIN]; -1 for the first step, or without an error
+    public record HttpOutcome(int operation, int status, boolean isError, int step, Period period) {
+        /// `HTTP 500`, or `no response`.
+        public String statusText() {
+            return status == 0 ? "no response" : "HTTP " + status;
+        }
+    }
+
+    private record Window(long fromNanos, long toNanos) {}
+
+    private final History history;
+    private final long loadNanos;
+    private final List<Window> faults;
+
+    private HttpOutcomes(History history) {
+        this.history = history;
+        loadNanos = history.enteredNanos(RunPhase.LOAD);
+        Map<Object, Long> lifted = new HashMap<>();
+        history.nemesis(FaultLifted.class)
+                .forEach(event ->
+                        lifted.put(event.fault().strike(), event.timeNanos() + RECOVERY_NANOS));
+        faults =
+                history.nemesis(FaultInjected.class)
+                        .map(event ->
+                                new Window(
+                                        Math.max(
+                                                event.timeNanos() - INJECTION_NANOS,
+                                                event.timeNanos() > loadNanos
+                                                        ? loadNanos
+                                                        : Long.MIN_VALUE),
+                                        lifted.getOrDefault(
+                                                event.fault().strike(), Long.MAX_VALUE)))
+                        .toList();
+    }
+
+    /// In the order of the operations; none for a history before format 3.
+    public static List<HttpOutcome> in(History history) {
+        List<Integer> operations =
+                IntStream.range(0, history.size())
+                        .filter(i -> !history.responses(i).all().isEmpty())
+                        .filter(i -> !history.f(i).startsWith(Operation.OF_CHECK))
+                        .boxed()
+                        .toList();
+        if (operations.isEmpty()) {
+            return List.of();
+        }
+        HttpOutcomes outcomes = new HttpOutcomes(history);
+        return operations.stream()
+                .filter(i -> !outcomes.waitsForTheStart(i))
+                .map(outcomes::of)
+                .toList();
+    }
+
+    /// A proxy or a server may accept requests before what is behind it has started, so the runner repeats its first ones.
+    private boolean waitsForTheStart(int i) {
+        ErrorKind kind = history.responses(i).errorKind();
+        return history.invokedNanos(i) < loadNanos
+                && (kind == ErrorKind.NOT_SERVED || kind == ErrorKind.OTHER);
+    }
+
+    private HttpOutcome of(int i) {
+        Responses responses = history.responses(i);
+        Responses.Response last = responses.all().getLast();
+        if (responses.errorKind() != null && responses.errorKind() != ErrorKind.REFUSED_HALFWAY) {
+            return new HttpOutcome(i, responses.status(), true, place(last), period(i));
+        }
+        // One copy of a request may crash the server while the other succeeds.
+        return responses.all().stream()
+                .filter(response ->
+                        response.status() >= 500 && response.status() != responses.status())
+                .filter(response -> hasTwoCopies(responses, response.step()))
+                .findFirst()
+                .map(copy -> new HttpOutcome(i, copy.status(), true, place(copy), period(i)))
+                .orElseGet(() -> new HttpOutcome(i, responses.status(), false, -1, period(i)));
+    }
+
+    private static boolean hasTwoCopies(Responses responses, int step) {
+        return responses.all().stream()
+                .anyMatch(response -> response.step() == step && response.copy() == 2);
+    }
+
+    private static int place(Responses.Response response) {
+        return response.step() == 1 ? -1 : response.step();
+    }
+
+    private Period period(int i) {
+        List<Window> begun =
+                faults.stream().filter(fault -> fault.fromNanos <= history.endedNanos(i)).toList();
+        if (begun.isEmpty()) {
+            return Period.WITHOUT_FAULT;
+        }
+        return begun.stream().anyMatch(fault -> history.invokedNanos(i) <= fault.toNanos)
+                ? Period.DURING_FAULT
+                : Period.AFTER_FAULT;
+    }
+}

@@ -1,0 +1,150 @@
+package dev.ordeal.results.report;
+
+import dev.ordeal.checker.HttpOutcomes;
+import dev.ordeal.checker.HttpOutcomes.HttpOutcome;
+import dev.ordeal.checker.HttpOutcomes.Period;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.api.Internal;
+import dev.ordeal.checker.declared.NoErrors;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.record.RecordedLogs;
+import dev.ordeal.results.record.Secrets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Warns of HTTP errors that no fault explains. They make operations unknown, so every check passes more easily, and they are often bugs.
+@Internal
+public final class ErrorWarnings {
+    private static final int MAX_LENGTH = 120;
+    private static final int MAX_LOG_LINES = 200;
+
+    /// The logs are searched around so many operations with the same status.
+    private static final int MAX_SEARCHED = 3;
+
+    private ErrorWarnings() {}
+
+    /// The warning for each status, such as `HTTP 500`.
+    public static Map<String, String> of(History history, RecordedLogs logs) {
+        List<HttpOutcome> all = HttpOutcomes.in(history);
+        Map<String, String> warnings = new TreeMap<>();
+        all.stream()
+                .filter(each ->
+                        each.isError()
+                                && (each.period() == Period.WITHOUT_FAULT || isAboutSession(each)))
+                .collect(Collectors.groupingBy(HttpOutcome::statusText))
+                .forEach((status, errors) ->
+                        warnings.put(
+                                status,
+                                Secrets.KNOWN.masked(
+                                        Printable.line(sentence(errors, all, history, logs)))));
+        return warnings;
+    }
+
+    /// The same judgement, with the warnings in the finding on whether the run tested anything.
+    public static Judgement addTo(Judgement judgement, History history, RecordedLogs logs) {
+        List<String> warnings = List.copyOf(of(history, logs).values());
+        return new Judgement(
+                judgement.findings().stream()
+                        .map(finding ->
+                                finding.isAboutAPromise() || warnings.isEmpty()
+                                        ? finding
+                                        : finding.withWarnings(
+                                                Stream.concat(
+                                                                finding
+                                                                        .details()
+                                                                        .warnings()
+                                                                        .stream(),
+                                                                warnings.stream())
+                                                        .toList()))
+                        .toList());
+    }
+
+    /// Those that [#addTo] has added.
+    static List<String> in(Judgement judgement) {
+        return judgement.findings().stream()
+                .filter(finding -> !finding.isAboutAPromise())
+                .flatMap(finding -> finding.details().warnings().stream())
+                .toList();
+    }
+
+    /// A client that has lost its session tests nothing from then on, whatever took it.
+    private static boolean isAboutSession(HttpOutcome outcome) {
+        return outcome.status() == 401 || outcome.status() == 403;
+    }
+
+    private static String sentence(
+            List<HttpOutcome> errors, List<HttpOutcome> all, History history, RecordedLogs logs) {
+        HttpOutcome first = errors.getFirst();
+        long calm = errors.stream().filter(each -> each.period() == Period.WITHOUT_FAULT).count();
+        String names =
+                errors.stream()
+                        .map(each -> history.f(each.operation()))
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(", "));
+        String howMany =
+                isAboutSession(first)
+                        ? "%s of %s operations got %s, %s of them without any fault"
+                                .formatted(
+                                        errors.size(),
+                                        all.size(),
+                                        first.statusText(),
+                                        calm == 0 ? "none" : calm)
+                        : "%s of %s operations without any fault got %s"
+                                .formatted(
+                                        calm,
+                                        all.stream()
+                                                .filter(each ->
+                                                        each.period() == Period.WITHOUT_FAULT)
+                                                .count(),
+                                        first.statusText());
+        String error =
+                Optional.ofNullable(history.error(first.operation()))
+                        .map(text ->
+                                ": \""
+                                        + Descriptions.cut(Descriptions.firstLine(text), MAX_LENGTH)
+                                        + "\"")
+                        .orElse(", in one copy of a request that was sent twice");
+        return "%s (%s)%s%s. %s"
+                .formatted(
+                        howMany,
+                        names,
+                        error,
+                        logged(errors, history, logs),
+                        advice(first, calm > 0));
+    }
+
+    private static String logged(List<HttpOutcome> errors, History history, RecordedLogs logs) {
+        for (HttpOutcome error : errors.subList(0, Math.min(errors.size(), MAX_SEARCHED))) {
+            long endedNanos = history.endedNanos(error.operation());
+            List<RecordedLogs.Line> lines =
+                    logs.nearest(new TreeSet<>(Set.of(endedNanos)), MAX_LOG_LINES).lines();
+            Optional<String> logged =
+                    CommonError.logged(lines, history.operation(error.operation()), endedNanos);
+            if (logged.isPresent()) {
+                return logged.get();
+            }
+        }
+        return "";
+    }
+
+    private static String advice(HttpOutcome error, boolean wasWithoutFault) {
+        String violation =
+                "To make this a violation, add  no errors: {no_errors: %s}  under checks"
+                        .formatted(error.status() == 0 ? NoErrors.NO_RESPONSE : error.status());
+        if (isAboutSession(error)) {
+            return "A client may have lost its session. If it should log in again then, add  expired: [%s]  under http%s"
+                    .formatted(error.status(), wasWithoutFault ? ". " + violation : "");
+        }
+        return error.status() == 0 || error.status() >= 500
+                ? violation
+                : "If that is a regular answer, list it under ok or refused. " + violation;
+    }
+}
