@@ -339,13 +339,15 @@ final class DocumentsIT {
     @Tag("landing")
     void theComposeGuideBuildsTheDescriptionOfTheTicketsExample() throws IOException {
         String example = Files.readString(DOCS.resolveSibling("examples/tickets/ordeal.yaml"));
+        String ofSerialCheck =
+                "  orders: {at: end, http: \"GET /events/{event}/orders\"}\nserial: true\n";
         assertThat(
                         Block.of("your-application.md").stream()
                                 .filter(block ->
                                         block.language.equals("yaml") && block.file.isEmpty())
                                 .flatMap(block -> block.text.lines()))
                 .containsExactlyInAnyOrderElementsOf(
-                        example.replaceAll("(?m)^#.*\n| +#.*", "").lines().toList());
+                        (example.replaceAll("(?m)^#.*\n| +#.*", "") + ofSerialCheck).lines().toList());
     }
 
     private Events test(String page, String name) throws Exception {

@@ -3,6 +3,7 @@ package dev.ordeal.systems.yaml;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.declared.DeclaredCheck;
 import dev.ordeal.checker.declared.NoErrors;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.FinalChecks;
 import dev.ordeal.nemesis.system.OwnLoad;
@@ -27,6 +28,7 @@ final class ChecksSection {
     final Map<String, StubRead> stubReads = new HashMap<>();
 
     private final List<DeclaredCheck> declared = new ArrayList<>();
+    private final @Nullable SerialCheck serial;
     private final Section file;
     private final LoadDescription load;
 
@@ -34,6 +36,11 @@ final class ChecksSection {
     ChecksSection(Section file, Path here, LoadDescription load, Set<String> routes) {
         this.file = file;
         this.load = load;
+        serial = SerialSection.read(file, load, routes).orElse(null);
+        if (serial != null) {
+            routes.forEach(route ->
+                    stubReads.put(SerialCheck.readOfStub(route), new StubRead(route, false)));
+        }
         file.section("checks")
                 .ifPresent(checks -> {
                     for (String name : checks.keys()) {
@@ -117,6 +124,10 @@ final class ChecksSection {
                                         .isPresent());
         return own.with(
                 new FinalChecks(
-                        applicable, !file.has("settle"), !programs.isEmpty(), lastOnlyRead));
+                        applicable,
+                        !file.has("settle"),
+                        !programs.isEmpty(),
+                        lastOnlyRead,
+                        workload.equals(OwnLoad.OPERATIONS) ? serial : null));
     }
 }

@@ -83,6 +83,9 @@ public final class Section {
             tolerates: {power: false, clock: true}
             invariants: {one-leader: {one_value: 'leads in term (\\d+)'}}
             invariants.NAME: {one_value: 'leads in term (\\d+)'}
+            serial.ignore: [order/updated_at]
+            serial.accept: {close + rename: order/edits}
+            serial.without: [search]
             checks: {stock: [python3, stock.py]}
             checks.stock: [python3, stock.py]
             checks.stock.where: {/state: paid}

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.regression;
 
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.PlanSource;
 import dev.ordeal.workloads.search.Try;
@@ -24,6 +25,11 @@ interface RetestPlans extends PlanSource {
                         plan.plan()
                                 .withMoreDemands(plan.spec().workload())
                                 .withAllFinalReads(plan.spec()));
+        if (stored.hasSerialEpisodes()
+                && regression.expected() != null
+                && regression.expected().check().equals(SerialCheck.NAME)) {
+            return new SerialTries(stored);
+        }
         boolean isOneEpisode =
                 stored.plan().episodes().size() == 1
                         && stored.plan().arrivals().isEmpty()

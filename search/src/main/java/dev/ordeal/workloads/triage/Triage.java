@@ -2,6 +2,7 @@ package dev.ordeal.workloads.triage;
 
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.Inevitability;
@@ -63,6 +64,10 @@ public final class Triage {
     private static final TriageNotes NOT_SHRUNK =
             new TriageNotes(false, "it needs a shrunk plan, so allow more time with --shrink");
 
+    /// Such a plan has one pair, and its other episodes are part of the proof.
+    private static final TriageNotes OF_SERIAL_CHECK =
+            new TriageNotes(false, "the serial check has named the call at which it happens");
+
     private final Path results;
     private final Cancellation interrupt;
     private int maxRuns;
@@ -119,6 +124,10 @@ public final class Triage {
     ///
     /// @return empty if the violation did not repeat
     public Optional<Triaged> run(Scenario plan, BugId bug) throws InterruptedException {
+        if (plan.hasSerialEpisodes() && bug.check().equals(SerialCheck.NAME)) {
+            return confirm(plan, bug, "", OF_SERIAL_CHECK::write)
+                    .map(found -> identify(found, FaultKnowledge.CLASS));
+        }
         Shrunk shrunk = shrinkIfPossible(plan, bug).orElse(null);
         Optional<Triaged> ofShrunk = shrunk == null ? Optional.empty() : conclude(shrunk, bug);
         // A triage that only confirms takes the plan as it is.

@@ -283,6 +283,10 @@ public final class Session {
 
     void writeFacts(long originNanos, List<String> moreNotes) {
         List<String> sentences = new ArrayList<>(reservations(scenario.spec()));
+        if (scenario.spec().finalChecks().serial() != null && !scenario.isApplicationTry()) {
+            sentences.add(
+                    "this run did not make the serial check, which needs the tries of ordeal explore");
+        }
         sentences.addAll(moreNotes);
         RunFacts facts = facts(scenario, originNanos, at, repeat, sentences);
         directory.write(isOfSearch ? facts.inSearch() : facts);

@@ -142,7 +142,9 @@ public record Patience(Duration ofDeclared, Duration ofPrograms, Duration ofProg
 
     /// A duplicate can come late too, so some tries of a search read again later.
     public static Scenario inTry(long index, Scenario plan) {
-        if ((index + 1) % TRIES_PER_WAIT != 0 || of(plan).ofWork().isZero()) {
+        if ((index + 1) % TRIES_PER_WAIT != 0
+                || plan.hasSerialEpisodes()
+                || of(plan).ofWork().isZero()) {
             return plan;
         }
         boolean isLongest = (index + 1) % TRIES_PER_LONGEST_WAIT == TRIES_PER_LONGEST_WAIT / 4;

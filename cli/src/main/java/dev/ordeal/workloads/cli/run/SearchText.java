@@ -60,6 +60,11 @@ final class SearchText {
             printBounds(summary, out);
             SearchBounds bounds = summary.bounds();
             printCurve(summary.curve(), bounds != null && !bounds.grid().isEmpty(), out);
+        } else if (summary.bounds() != null && summary.bounds().serial() != null) {
+            summary.bounds()
+                    .serial()
+                    .sentences()
+                    .forEach(sentence -> out.println(Printable.line(sentence)));
         }
     }
 

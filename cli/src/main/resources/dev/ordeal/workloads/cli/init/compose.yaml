@@ -17,7 +17,11 @@ operations:
   # order: {http: "POST /products/{key}/orders", body: {order: "{value}"}, refused: [409]}
   # orders: {http: "GET /products/{key}/orders", at: end}
 
-# Ordeal checks that no service crashes, and that requests work again after the faults.
+# ordeal explore compares overlapping and interrupted requests with the same requests one after the other.
+# It sees what the operations with  at: end  return. See docs/reference/serial.md.
+serial: true
+
+# Ordeal also checks that no service crashes, and that requests work again after the faults.
 # Add your own rules in YAML (see docs/reference/checks-without-code.md), or as a program:
 # checks: {orders: [python3, check.py]}
 

@@ -115,7 +115,8 @@ final class ApplicationPlannerTest {
                                 calibration,
                                 null,
                                 null,
-                                EpisodeResults.NONE);
+                                EpisodeResults.NONE,
+                                null);
                 search.learn(
                         search.delta(new Observation(result, "", "", 1, 0, Map.of(), measured)));
             }

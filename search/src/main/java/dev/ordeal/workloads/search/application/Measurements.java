@@ -2,6 +2,7 @@ package dev.ordeal.workloads.search.application;
 
 import static dev.ordeal.workloads.search.strategy.Window.SECOND;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -12,6 +13,7 @@ import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.search.serial.SerialLesson;
 import java.io.Serializable;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// @param startCost null for applications, and if the nodes start cheaply
 /// @param profile null unless the try was a [Survey]
 /// @param episodes null in the journals of earlier releases
+/// @param serial null unless the try had serial episodes
 public record Measurements(
         long activeNanos,
         long longestFaultNanos,
@@ -41,7 +44,8 @@ public record Measurements(
         @Nullable Calibration calibration,
         @Nullable StartCost startCost,
         @Nullable Profile profile,
-        @Nullable EpisodeResults episodes)
+        @Nullable EpisodeResults episodes,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialLesson serial)
         implements Serializable {
     private static final List<String> RESTARTS = List.of("kill", "power", "stop");
 
@@ -77,7 +81,8 @@ public record Measurements(
                         : null,
                 isApplication ? null : StartCost.of(plan, outcome).orElse(null),
                 Profile.of(plan, outcome).orElse(null),
-                EpisodeResults.of(history));
+                EpisodeResults.of(history),
+                SerialLesson.of(plan, outcome).orElse(null));
     }
 
     /// Earlier events belong to the start of a service, and no request of the load provokes those that open the key of an episode.
@@ -113,7 +118,8 @@ public record Measurements(
                 calibration,
                 startCost,
                 profile,
-                episodes);
+                episodes,
+                serial);
     }
 
     private static long active(History history) {

@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
@@ -26,10 +27,13 @@ import dev.ordeal.workloads.search.application.GridFault;
 import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.application.Passes;
 import dev.ordeal.workloads.search.application.Profile;
+import dev.ordeal.workloads.search.application.Share;
 import dev.ordeal.workloads.search.application.Site;
 import dev.ordeal.workloads.search.application.Survey;
 import dev.ordeal.workloads.search.application.TimeScale;
 import dev.ordeal.workloads.search.coverage.Candidate;
+import dev.ordeal.workloads.search.serial.SerialLesson;
+import dev.ordeal.workloads.search.serial.SerialSearch;
 import dev.ordeal.workloads.search.strategy.Weights;
 import dev.ordeal.workloads.search.strategy.Window;
 import dev.ordeal.workloads.session.ExitCode;
@@ -66,9 +70,13 @@ final class ApplicationPlanner {
     /// A generation may end early, so that the episodes which did not count are planned again soon. It has work for this many cores.
     private static final int MIN_GENERATION = 2;
 
+    /// Generations are short while the serial check has work, because an anomaly is confirmed only in the next one.
+    private static final int MAX_SERIAL_GENERATION = 4;
+
     private enum Kind {
         SURVEY,
         EPISODES,
+        SERIAL,
         FAILOVER,
         GRID,
         LONG,
@@ -77,7 +85,14 @@ final class ApplicationPlanner {
     }
 
     private record Assignment(
-            Kind kind, List<List<Combination>> bursts, Passes.@Nullable Turn turn) {
+            Kind kind,
+            List<List<Combination>> bursts,
+            Passes.@Nullable Turn turn,
+            List<Episode> ofSerial) {
+        Assignment(Kind kind, List<List<Combination>> bursts, Passes.@Nullable Turn turn) {
+            this(kind, bursts, turn, List.of());
+        }
+
         Assignment(Kind kind) {
             this(kind, List.of());
         }
@@ -88,6 +103,9 @@ final class ApplicationPlanner {
     }
 
     final Grid grid;
+
+    /// Null unless the serial check is on.
+    final @Nullable SerialSearch serial;
 
     private final Space space;
     private final Swarm swarm;
@@ -112,6 +130,16 @@ final class ApplicationPlanner {
         services = space.base().services();
         faults = space.faults(space.base().nodes());
         grid = new Grid(faults, services);
+        Share share = space.share();
+        serial =
+                space.checksSerially()
+                        ? new SerialSearch(
+                                space.base(),
+                                faults,
+                                pair ->
+                                        Math.floorMod(pair.hashCode(), share.shards())
+                                                == share.shard())
+                        : null;
     }
 
     /// The longest that clients had to wait for one; 0 if none was seen.
@@ -141,6 +169,14 @@ final class ApplicationPlanner {
     List<Combination> count(int index, Observation seen) {
         Measurements measured = seen.measurements();
         Assignment assignment = assignments.get(index);
+        if (serial != null && assignment.kind == Kind.SERIAL) {
+            serial.learn(
+                    index,
+                    Optional.ofNullable(measured)
+                            .map(Measurements::serial)
+                            .orElse(SerialLesson.NONE));
+            return List.of();
+        }
         if (passes != null && assignment.turn != null) {
             passes.learn(
                     assignment.turn,
@@ -204,6 +240,23 @@ final class ApplicationPlanner {
         int first = assignments.size();
         for (int index = first; index < end; index++) {
             Rng rng = Rng.of(space.base().seed(), -index);
+            if (serial != null && !serial.isFinished()) {
+                if (index - first == MAX_SERIAL_GENERATION) {
+                    break;
+                }
+                // Retries leave half of a generation to the other faults, and races nothing.
+                Optional<List<Episode>> episodes =
+                        serial.isUrgent() || index - first < MAX_SERIAL_GENERATION / 2
+                                ? serial.assign(index)
+                                : Optional.empty();
+                if (episodes.isPresent()) {
+                    assignments.add(new Assignment(Kind.SERIAL, List.of(), null, episodes.get()));
+                    continue;
+                }
+                if (serial.isUrgent()) {
+                    break;
+                }
+            }
             if (passes == null) {
                 assignments.add(
                         index == first && hasEpisodes()
@@ -289,6 +342,9 @@ final class ApplicationPlanner {
         if (assignment.kind == Kind.SURVEY && hasEpisodes()) {
             return Optional.of(
                     whole(Survey.of(swarm.calmSupply(), !space.fixed().contains(Space.Part.KEYS))));
+        }
+        if (assignment.kind == Kind.SERIAL) {
+            return Optional.of(whole(Survey.withEpisodes(swarm.calmSupply(), assignment.ofSerial)));
         }
         if (assignment.turn != null) {
             return Optional.of(whole(episodes(assignment.turn, rng)));

@@ -5,6 +5,7 @@ import dev.ordeal.workloads.search.application.Experiment;
 import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.application.Measurements.Timer;
 import dev.ordeal.workloads.search.application.Passes;
+import dev.ordeal.workloads.search.serial.SerialSummary;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,7 +45,10 @@ final class BoundsTally {
         return !timers.contains(timer);
     }
 
-    SearchBounds bounds(List<String> faultsOff, @Nullable ApplicationPlanner application) {
+    SearchBounds bounds(
+            List<String> faultsOff,
+            @Nullable ApplicationPlanner application,
+            @Nullable SerialSummary serial) {
         return new SearchBounds(
                 activeNanos,
                 longestFaultNanos,
@@ -63,7 +67,8 @@ final class BoundsTally {
                                                 .thenComparing(SearchBounds.Cell::event))
                                 .toList(),
                 application == null ? 0 : application.leftOutSites(),
-                0);
+                0,
+                serial);
     }
 
     /// The experiments, or else the combinations of the bursts.

@@ -10,6 +10,8 @@ import dev.ordeal.workloads.search.coverage.Candidate;
 import dev.ordeal.workloads.search.coverage.Corpus;
 import dev.ordeal.workloads.search.coverage.Feature;
 import dev.ordeal.workloads.search.coverage.Features;
+import dev.ordeal.workloads.search.serial.SerialSearch;
+import dev.ordeal.workloads.search.serial.SerialSummary;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -88,7 +90,12 @@ final class GuidedPlans implements PlanSource {
     }
 
     SearchBounds bounds(Space space) {
-        return bounds.bounds(space.faultsOff(), planner.application);
+        SerialSummary serial =
+                Optional.ofNullable(planner.application)
+                        .map(application -> application.serial)
+                        .map(SerialSearch::summary)
+                        .orElse(space.checksSerially() ? SerialSummary.OF_REPLICATED_SYSTEM : null);
+        return bounds.bounds(space.faultsOff(), planner.application, serial);
     }
 
     /// Empty unless the search has episodes, and its survey is over.

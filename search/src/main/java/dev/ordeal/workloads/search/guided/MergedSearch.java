@@ -4,6 +4,7 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.search.application.Measurements;
+import dev.ordeal.workloads.search.serial.SerialSummary;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -173,7 +174,11 @@ public final class MergedSearch {
                 one.faultsOff(),
                 List.copyOf(grid.values()),
                 Math.max(one.leftOutEvents(), other.leftOutEvents()),
-                Math.max(one.secondsLeft(), other.secondsLeft()));
+                Math.max(one.secondsLeft(), other.secondsLeft()),
+                Stream.of(one, other)
+                        .flatMap(bounds -> Stream.ofNullable(bounds.serial()))
+                        .reduce(SerialSummary::plus)
+                        .orElse(null));
     }
 
     private static SearchBounds.Cell sum(SearchBounds.Cell one, SearchBounds.Cell other) {

@@ -40,6 +40,9 @@ record Observation(
     /// Nor does a try in which the system's own timeouts are shorter than the drawn latencies.
     static final String TOO_SLOW = "it answered nothing with the drawn latencies and settings";
 
+    /// Nor does a try of the serial check that passed no pair. The summary of that check says what became of them.
+    static final String SERIAL_STEP = "the serial check was only preparing a later try";
+
     private static final int LONGEST_CAUSE = 200;
 
     static Observation of(Try done) {
@@ -54,7 +57,7 @@ record Observation(
                 };
         String cause =
                 result == ExitCode.UNDECIDED && done.doubt().isEmpty()
-                        ? TOO_HARSH
+                        ? (done.plan().hasSerialEpisodes() ? SERIAL_STEP : TOO_HARSH)
                         : causeOf(sentence);
         return new Observation(
                 result,

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.search.guided;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.workloads.search.application.Measurements;
+import dev.ordeal.workloads.search.serial.SerialSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// How far a search went. It says nothing about what lies beyond.
 ///
@@ -18,6 +20,7 @@ import java.util.stream.Collectors;
 /// @param grid by service and event; empty unless the system is an application
 /// @param leftOutEvents the kinds of event that came after too many others of their sort, and are in no cell
 /// @param secondsLeft about how long the rest of the first pass would take; 0 if that is unknown
+/// @param serial null unless the serial check is on
 public record SearchBounds(
         long activeNanos,
         long longestFaultNanos,
@@ -26,7 +29,8 @@ public record SearchBounds(
         List<String> faultsOff,
         List<Cell> grid,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int leftOutEvents,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long secondsLeft) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long secondsLeft,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SerialSummary serial) {
     private static final int MAX_UNREACHED = 4;
     private static final int MAX_TIMERS = 8;
 
@@ -57,7 +61,8 @@ public record SearchBounds(
                 faultsOff,
                 grid,
                 leftOutEvents,
-                seconds);
+                seconds,
+                serial);
     }
 
     private List<Cell> firstPass() {
@@ -126,7 +131,8 @@ public record SearchBounds(
     }
 
     public List<String> sentences() {
-        List<String> sentences = ofCombinations();
+        List<String> sentences = new ArrayList<>(serial == null ? List.of() : serial.sentences());
+        sentences.addAll(ofCombinations());
         if (longestUptimeNanos > 0) {
             sentences.add(
                     "Longest fault: %s; longest uptime of a node: %s"

@@ -65,7 +65,9 @@ final class SearchCounts {
     }
 
     private static boolean isDoubt(Observation seen) {
-        return seen.result() != ExitCode.VIOLATED && !seen.cause().isEmpty();
+        return seen.result() != ExitCode.VIOLATED
+                && !seen.cause().isEmpty()
+                && !seen.cause().equals(Observation.SERIAL_STEP);
     }
 
     boolean hasFound(Signature signature) {

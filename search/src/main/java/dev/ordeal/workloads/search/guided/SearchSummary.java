@@ -45,7 +45,12 @@ public record SearchSummary(
     /// The tries with one cause, and the file with the plan of the first.
     public record Doubt(String cause, String sentence, int tries, String plan) {
         static boolean mayHideViolation(String cause) {
-            return !List.of("", Observation.TOO_HARSH, Observation.TOO_SLOW).contains(cause);
+            return !List.of(
+                            "",
+                            Observation.TOO_HARSH,
+                            Observation.TOO_SLOW,
+                            Observation.SERIAL_STEP)
+                    .contains(cause);
         }
 
         Doubt and(Doubt later) {
@@ -147,6 +152,11 @@ public record SearchSummary(
     }
 
     private Optional<String> whatWasNotExercised() {
+        if (bounds != null
+                && bounds.serial() != null
+                && !bounds.serial().whyUndecided().isEmpty()) {
+            return Optional.of(bounds.serial().whyUndecided());
+        }
         if (!reach.faults().isEmpty() && !reach.faults().containsValue(true)) {
             return Optional.of("no fault took effect");
         }

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.AtService;
@@ -74,6 +75,13 @@ public record Space(
     /// Whether a system is searched as an application: several services without a leader, or a single node with a load of its own.
     public static boolean isApplication(RunSpec spec) {
         return spec.testsApplication();
+    }
+
+    /// Whether the description turns the serial check on, and this search is to make it.
+    boolean checksSerially() {
+        return base.finalChecks().serialCheck().isPresent()
+                && !rules.ignoredChecks().contains(SerialCheck.NAME)
+                && around == null;
     }
 
     /// The faults of a search for which the user names none.

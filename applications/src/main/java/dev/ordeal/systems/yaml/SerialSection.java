@@ -1,0 +1,148 @@
+package dev.ordeal.systems.yaml;
+
+import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.checker.serial.SerialCheck.Request;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.systems.operations.Call;
+import dev.ordeal.systems.operations.Flow;
+import dev.ordeal.systems.operations.SqlCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The key `serial`: `true`, or a map with the exceptions.
+final class SerialSection {
+    private static final String KEY = SerialCheck.NAME;
+
+    private final Operations operations;
+    private final OwnLoad load;
+    private final List<String> stubs;
+    private final List<Request> requests = new ArrayList<>();
+    private final Map<String, List<String>> accepted = new TreeMap<>();
+    private List<String> ignored = List.of();
+
+    private SerialSection(Operations operations, OwnLoad load, Set<String> routes) {
+        this.operations = operations;
+        this.load = load;
+        stubs = List.copyOf(routes);
+        names(load.load()).stream()
+                .filter(name -> !names(load.last()).contains(name))
+                .forEach(this::addRequests);
+    }
+
+    /// @param routes those of the outside services
+    static Optional<SerialCheck> read(
+            Section file, LoadDescription description, Set<String> routes) {
+        if (!file.isMap(KEY) && !file.flag(KEY).orElse(false)) {
+            return Optional.empty();
+        }
+        Optional<Section> exceptions = file.isMap(KEY) ? file.section(KEY) : Optional.empty();
+        OwnLoad load = description.ownLoads.get(OwnLoad.OPERATIONS);
+        if (load == null) {
+            file.problem(
+                    KEY,
+                    "serial compares operations of your own: add some under operations, or leave it out");
+            return Optional.empty();
+        }
+        file.section("checks")
+                .ifPresent(checks ->
+                        checks.refuse(KEY, "there is already a check named serial: rename yours"));
+        SerialSection serial = new SerialSection(description.operations, load, routes);
+        exceptions.ifPresent(serial::readExceptions);
+        return Optional.of(
+                new SerialCheck(
+                        serial.requests,
+                        names(load.first()),
+                        names(load.last()),
+                        serial.stubs,
+                        description.operations.needsSessions(),
+                        !description.operations.sessionRules().logins().isEmpty(),
+                        !file.has("settle"),
+                        serial.ignored,
+                        serial.accepted));
+    }
+
+    private static List<String> names(List<OwnLoad.Kind> kinds) {
+        return kinds.stream().map(OwnLoad.Kind::name).toList();
+    }
+
+    private void addRequests(String operation) {
+        Call call = operations.call(operation).orElse(null);
+        if (call == null || call instanceof SqlCall) {
+            requests.add(
+                    new Request(
+                            operation, 0, call == null ? Request.Kind.PROGRAM : Request.Kind.SQL));
+            return;
+        }
+        List<Flow.Step> steps = Flow.of(call).steps();
+        for (int i = 0; i < steps.size(); i++) {
+            requests.add(new Request(operation, steps.size() == 1 ? 0 : i + 1, kind(steps.get(i))));
+        }
+    }
+
+    private static Request.Kind kind(Flow.Step step) {
+        if (!step.changes()) {
+            return Request.Kind.READ;
+        }
+        return step.call().method().equals("DELETE") ? Request.Kind.DELETE : Request.Kind.CHANGE;
+    }
+
+    private void readExceptions(Section serial) {
+        ignored = fields(serial, "ignore", List.of());
+        serial.section("accept")
+                .ifPresent(pairs -> pairs.keys().forEach(pair -> readAccepted(pairs, pair)));
+        for (String operation : serial.oneOrMore("without")) {
+            if (!names(load.load()).contains(operation)) {
+                serial.problem(
+                        "without",
+                        "serial.without: the load has no operation \"%s\"; choose from %s"
+                                .formatted(operation, String.join(", ", names(load.load()))));
+            }
+            requests.removeIf(request -> request.operation().equals(operation));
+        }
+        serial.nothingElse();
+    }
+
+    private void readAccepted(Section pairs, String typed) {
+        List<String> known = requests.stream().map(Request::name).toList();
+        String[] both = typed.split("\\s*\\+\\s*", -1);
+        Optional<String> pair =
+                both.length == 2 && known.containsAll(List.of(both))
+                        ? Optional.of(SerialCheck.pairName(both[0], both[1]))
+                        : known.stream()
+                                .map(SerialCheck::retryName)
+                                .filter(typed::equals)
+                                .findFirst();
+        List<String> fields = fields(pairs, typed, List.of(SerialCheck.ANSWERS));
+        pair.ifPresentOrElse(
+                name -> accepted.computeIfAbsent(name, first -> new ArrayList<>()).addAll(fields),
+                () ->
+                        pairs.problem(
+                                typed,
+                                "serial.accept: \"%s\" is no pair: write  A + B  or  interrupted A, and choose from %s"
+                                        .formatted(typed, String.join(", ", known))));
+    }
+
+    /// @param others what may begin a field, apart from the reads
+    private List<String> fields(Section section, String key, List<String> others) {
+        List<String> reads = new ArrayList<>(names(load.last()));
+        if (!stubs.isEmpty()) {
+            reads.add(SerialCheck.OUTSIDE);
+        }
+        List<String> fields = section.oneOrMore(key);
+        for (String field : fields) {
+            String read = field.split("/", 2)[0];
+            if (Stream.of(reads, others, List.of("*")).noneMatch(names -> names.contains(read))) {
+                section.problem(
+                        key,
+                        "the field \"%s\" must begin with the name of an operation with  at: end, as in  %s/updated_at"
+                                .formatted(field, reads.isEmpty() ? "order" : reads.getFirst()));
+            }
+        }
+        return fields;
+    }
+}

@@ -1,0 +1,72 @@
+package dev.ordeal.workloads.cli.run;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The serial check from `explore` to `retest`, on services that `generated.py` makes from a seed.
+final class SerialSearchIT {
+    private static final String PROGRAM = "generated.py";
+    private static final String EXPLORE =
+            "explore operations --system DIR/ordeal.yaml --results DIR/results --seed 1 ";
+    private static final String RETEST = "retest DIR/kept.json --results DIR/results";
+
+    @TempDir private Path directory;
+
+    private DescribedService generate(int seed, String unlocked) throws IOException {
+        DescribedService service = new DescribedService(directory);
+        service.write(PROGRAM, "");
+        Process describing =
+                new ProcessBuilder("python3", PROGRAM, "describe", Integer.toString(seed), unlocked)
+                        .directory(directory.toFile())
+                        .start();
+        service.write(PROGRAM, new String(describing.getInputStream().readAllBytes(), UTF_8));
+        return service;
+    }
+
+    /// The calls of the program then have other names.
+    private void renameDatabase() throws IOException {
+        Path program = directory.resolve(PROGRAM);
+        Files.writeString(program, Files.readString(program).replace("data.db", "moved.db"));
+    }
+
+    @Test
+    void aRaceIsFoundCheckedKeptAndRetestedAtTheCallsOfToday() throws IOException {
+        DescribedService service = generate(3, "voucher");
+        String sentence = "both accepted: after redeem + redeem";
+
+        assertThat(service.ordeal(1, EXPLORE + "--tries 8"))
+                .contains(sentence, "HTTP 200 and HTTP 409", "accept: {redeem + redeem: answers}");
+        assertThat(service.ordeal(1, "check DIR/results/latest")).contains(sentence);
+        service.ordeal(0, "keep DIR/results/latest DIR/kept.json");
+        renameDatabase();
+        assertThat(service.ordeal(1, RETEST)).contains("still there, in try 2");
+        generate(3, "none");
+        renameDatabase();
+        assertThat(service.ordeal(0, RETEST)).contains("not found again in 2 tries");
+    }
+
+    @Test
+    void aCorrectServicePassesExceptForTheOperationThatNoReadSees() throws IOException {
+        DescribedService service = generate(4, "none");
+        Path file = directory.resolve("ordeal.yaml");
+        ObjectMapper json = new ObjectMapper();
+        ObjectNode description = json.readValue(file.toFile(), ObjectNode.class);
+        description.withObjectProperty("operations").remove(List.of("counter"));
+        json.writeValue(file.toFile(), description);
+
+        assertThat(service.ordeal(2, EXPLORE + "--tries 7 --faults kill"))
+                .contains(
+                        "4 passed, 0 violated, 1 not compared, 0 not reached",
+                        "UNDECIDED: serial could not compare like with anything: no read shows an effect of like",
+                        "without: [like]");
+    }
+}

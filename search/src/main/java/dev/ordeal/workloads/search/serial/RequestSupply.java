@@ -1,0 +1,153 @@
+package dev.ordeal.workloads.search.serial;
+
+import dev.ordeal.checker.serial.SerialCheck;
+import dev.ordeal.checker.serial.SerialKeys;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.Episode.Request;
+import dev.ordeal.workloads.plan.FreshKeys;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.workload.DescribedWorkload;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Makes the requests of serial episodes, on the common key. The same copy of an operation always has the same drawn values.
+final class RequestSupply {
+    /// The numbers of copies: each operation has a first and a second one, and repetitions share the rest.
+    private static final int OPERATIONS = 40;
+
+    static final int MAX_REPETITIONS = 12;
+
+    final SerialCheck check;
+    private final DescribedWorkload workload;
+    private final long seed;
+    private final List<String> operations;
+
+    /// One execution of an operation. Its steps share their values.
+    ///
+    /// @param number from 0 for the first and the second, and from 2 for repetitions
+    /// @param client 0 or 1
+    record Copy(int number, int client, boolean isOtherUser) {
+        static final Copy FIRST = new Copy(0, 0, false);
+        static final Copy SECOND = new Copy(1, 1, false);
+        static final Copy OF_OTHER_USER = new Copy(1, 1, true);
+
+        /// The same copies through the other client.
+        static final Copy FIRST_BESIDE = new Copy(0, 1, false);
+
+        static final Copy SECOND_BESIDE = new Copy(1, 0, false);
+
+        static Copy repetition(int index) {
+            return new Copy(2 + index, index % 2, false);
+        }
+    }
+
+    RequestSupply(RunSpec spec) {
+        check = spec.finalChecks().serialCheck().orElseThrow();
+        workload = (DescribedWorkload) spec.workload();
+        seed = spec.seed();
+        operations =
+                check.requests().stream().map(SerialCheck.Request::operation).distinct().toList();
+    }
+
+    Request of(SerialCheck.Request request, Copy copy) {
+        int role =
+                copy.number < 2
+                        ? copy.number * OPERATIONS
+                                + operations.indexOf(request.operation()) % OPERATIONS
+                                + 1
+                        : 2 * OPERATIONS + copy.number;
+        Operation drawn =
+                FreshKeys.withValue(
+                        workload.ofKind(
+                                request.operation(), SerialKeys.COMMON_KEY, seed + " " + role),
+                        SerialKeys.value(SerialKeys.COMMON_KEY, role));
+        Map<String, Object> marks = new LinkedHashMap<>();
+        if (request.step() > 0) {
+            marks.put(SerialCheck.ONLY_STEP, (long) request.step());
+            marks.put(SerialCheck.FLOW, (long) role);
+        }
+        if (check.hasSessions() && request.kind() != SerialCheck.Request.Kind.PROGRAM) {
+            marks.put(SerialCheck.AS_USER, copy.isOtherUser ? 2L : 1L);
+        }
+        return new Request(copy.client, marked(drawn, marks));
+    }
+
+    private static Operation marked(Operation operation, Map<String, Object> marks) {
+        if (marks.isEmpty()) {
+            return operation;
+        }
+        Map<Object, Object> fields = new LinkedHashMap<>();
+        if (operation.argument() instanceof Map<?, ?> drawn) {
+            fields.putAll(drawn);
+        } else if (operation.argument() != null) {
+            fields.put(OwnLoad.VALUE, operation.argument());
+        }
+        fields.putAll(marks);
+        return new Operation(operation.f(), operation.key(), fields);
+    }
+
+    /// The steps of its flow before a request.
+    List<Request> preparing(SerialCheck.Request request, Copy copy) {
+        return check.requests().stream()
+                .filter(earlier ->
+                        earlier.operation().equals(request.operation())
+                                && earlier.step() < request.step())
+                .map(earlier -> of(earlier, copy))
+                .toList();
+    }
+
+    /// A request after the steps that prepare it.
+    List<Request> upTo(SerialCheck.Request request, Copy copy) {
+        return Stream.concat(preparing(request, copy).stream(), Stream.of(of(request, copy)))
+                .toList();
+    }
+
+    List<Request> repeated(SerialCheck.Request request, int times) {
+        List<Request> requests = new ArrayList<>();
+        for (int i = 0; i < times; i++) {
+            requests.addAll(upTo(request, Copy.repetition(i)));
+        }
+        return requests;
+    }
+
+    /// The operations with `at: end`. They go through one client, so they are always those of the same user.
+    List<Request> reads() {
+        return workload.finalReads(SerialKeys.COMMON_KEY).stream()
+                .map(read -> new Request(0, read))
+                .toList();
+    }
+
+    List<Request> stubReads() {
+        return check.stubs().stream()
+                .map(route ->
+                        new Request(
+                                0,
+                                new Operation(
+                                        SerialCheck.readOfStub(route),
+                                        SerialKeys.COMMON_KEY,
+                                        null)))
+                .toList();
+    }
+
+    /// The pause between the requests of an episode and its reads.
+    long settleNanos() {
+        return workload.own().orElseThrow().settle().toNanos();
+    }
+
+    /// The same request for another key.
+    static Request moved(Request request, String key) {
+        Operation operation = request.operation();
+        String from = operation.requiredKey();
+        Object argument = operation.argument();
+        Object value = argument instanceof Map<?, ?> fields ? fields.get(OwnLoad.VALUE) : argument;
+        Operation onKey = new Operation(operation.f(), key, argument);
+        return request.with(
+                value instanceof String text
+                        ? FreshKeys.withValue(onKey, SerialKeys.renamed(text, from, key))
+                        : onKey);
+    }
+}

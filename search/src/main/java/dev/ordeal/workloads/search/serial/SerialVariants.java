@@ -1,0 +1,98 @@
+package dev.ordeal.workloads.search.serial;
+
+import dev.ordeal.checker.serial.Purpose;
+import dev.ordeal.checker.serial.SerialKeys;
+import dev.ordeal.nemesis.fault.OutsideFault;
+import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.Episode;
+import dev.ordeal.workloads.plan.Episode.Request;
+import dev.ordeal.workloads.plan.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Repeats the pair of a serial finding at the calls that the program makes today, since a fix usually changes them.
+public final class SerialVariants {
+    private SerialVariants() {}
+
+    /// The plan that would confirm an anomaly at any of these calls.
+    ///
+    /// @param outcome of the stored plan with today's program; its references show the calls
+    /// @return empty if they show no call at which to strike
+    public static Optional<Scenario> of(Scenario stored, Outcome outcome) {
+        Episode test =
+                stored.plan().episodes().stream()
+                        .filter(episode ->
+                                List.of(Purpose.RACE.label(), Purpose.RETRY.label())
+                                        .contains(episode.purpose()))
+                        .findFirst()
+                        .orElse(null);
+        if (test == null) {
+            return Optional.empty();
+        }
+        Pairing pairing = pairing(test);
+        Map<String, RequestTrace> traces = SerialLesson.traces(stored, outcome);
+        RequestTrace ofA = trace(stored, traces, pairing.then(pairing.a())).orElse(null);
+        RequestTrace ofB = trace(stored, traces, pairing.then(pairing.b())).orElse(null);
+        if (ofA == null || ofB == null) {
+            return Optional.empty();
+        }
+        Interferences faults = new Interferences(stored.spec().services(), stored.spec().faults());
+        List<Interference> today = new ArrayList<>();
+        if (pairing.isRetry()) {
+            // A fix often leaves a single effect, which a search would not interrupt.
+            today.addAll(
+                    faults.crashes(
+                            pairing,
+                            Stream.concat(ofA.crashes().stream(), ofA.holds().stream())
+                                    .distinct()
+                                    .toList()));
+            stored.strikes().stream()
+                    .filter(strike -> strike.fault() instanceof OutsideFault)
+                    .map(strike -> new Interference(pairing, false, strike.numbered(1)))
+                    .distinct()
+                    .forEach(today::add);
+        } else {
+            today.addAll(faults.holds(pairing, false, ofA, ofB.nanos()));
+            if (!pairing.a().operation().f().equals(pairing.b().operation().f())
+                    || !ofA.holds().equals(ofB.holds())) {
+                today.addAll(faults.holds(pairing, true, ofB, ofA.nanos()));
+            }
+        }
+        return today.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        stored.withEpisodes(
+                                SerialTry.confirming(new RequestSupply(stored.spec()), today)
+                                        .episodes));
+    }
+
+    private static Pairing pairing(Episode test) {
+        boolean isRetry = test.purpose().equals(Purpose.RETRY.label());
+        Request first = common(Objects.requireNonNull(test.first()));
+        return new Pairing(
+                "",
+                test.before().stream().map(SerialVariants::common).toList(),
+                first,
+                isRetry ? first : common(test.during().getFirst()),
+                isRetry);
+    }
+
+    private static Request common(Request request) {
+        return RequestSupply.moved(request, SerialKeys.COMMON_KEY);
+    }
+
+    private static Optional<RequestTrace> trace(
+            Scenario stored, Map<String, RequestTrace> traces, List<Request> sequence) {
+        return stored.plan().episodes().stream()
+                .filter(episode ->
+                        traces.containsKey(episode.key())
+                                && SerialTry.sequenceOf(episode)
+                                        .equals(SerialTry.operations(sequence)))
+                .map(episode -> traces.get(episode.key()))
+                .findFirst();
+    }
+}

@@ -1,0 +1,6 @@
+/// Plans the episodes of the serial check: a survey of each request alone, then races and retries with their references, and a try of its
+/// own for each anomaly, which confirms it. Start reading at [SerialSearch].
+@NullMarked
+package dev.ordeal.workloads.search.serial;
+
+import org.jspecify.annotations.NullMarked;
