@@ -22,10 +22,6 @@ public record FailureSite(String service, String error, String frame, String mes
         return new FailureSite(otherService, error, frame, message);
     }
 
-    public FailureSite withMessage(String other) {
-        return new FailureSite(service, error, frame, other);
-    }
-
     /// `api: KeyError in load (store.py)`. This is part of the id of a bug, so the wording must not change.
     public String inWords() {
         return (service.isEmpty() ? "" : service + ": ")

@@ -211,6 +211,21 @@ final class BugIdTest {
     }
 
     @Test
+    void aLostConnectionIsOneBugHoweverTheCallLearnsOfIt() {
+        assertThat(
+                        Stream.of(
+                                        "BrokenPipeError",
+                                        "ConnectionResetError",
+                                        "Error ECONNREFUSED",
+                                        "Errno::EPIPE",
+                                        "KeyError")
+                                .map(error -> new FailureSite("worker", error, "next_job", ""))
+                                .flatMap(site -> Symptoms.of(nodes("exit code 1", site))))
+                .containsOnly(
+                        "worker: connection error in next_job", "worker: KeyError in next_job");
+    }
+
+    @Test
     void anIdWithoutASiteMatchesEachSiteAndListsThem() {
         BugId old =
                 new BugId(

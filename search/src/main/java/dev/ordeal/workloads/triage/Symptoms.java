@@ -33,6 +33,12 @@ public final class Symptoms {
                     "\\b(Unexpected|Unterminated|Bad|Expected|No number|Exponent)\\b.*"
                             + "(JSON at position|is not valid JSON|end of JSON input).*");
 
+    /// Which of these a call gets depends on the moment at which its peer went away.
+    private static final Pattern LOST_CONNECTION =
+            Pattern.compile(
+                    "BrokenPipeError|Connection(Reset|Refused|Aborted)Error|java\\.net\\.(Socket|Connect)Exception"
+                            + "|(Error |Errno::)E(PIPE|CONNRESET|CONNREFUSED|CONNABORTED)");
+
     private Symptoms() {}
 
     /// At least one, and first that of the finding's sentence.
@@ -65,8 +71,12 @@ public final class Symptoms {
         if (site == null) {
             return ofKind(check, evidence.kind());
         }
+        String error =
+                LOST_CONNECTION.matcher(site.error()).matches() ? "connection error" : site.error();
         String message = INVALID_JSON.matcher(site.message()).replaceFirst("invalid JSON");
-        return Printable.line(site.withMessage(withoutNumbers(message)).inWords());
+        return Printable.line(
+                new FailureSite(site.service(), error, site.frame(), withoutNumbers(message))
+                        .inWords());
     }
 
     /// A refused compare-and-set only reads, so a wrong refusal is the same anomaly as a stale read. The digits in the name of an anomaly
