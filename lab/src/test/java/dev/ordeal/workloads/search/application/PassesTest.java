@@ -1,0 +1,143 @@
+package dev.ordeal.workloads.search.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.search.Rng;
+import dev.ordeal.workloads.search.application.EventPoint.Role;
+import dev.ordeal.workloads.search.application.Passes.Status;
+import dev.ordeal.workloads.search.application.Passes.Turn;
+import dev.ordeal.workloads.search.guided.Space;
+import dev.ordeal.workloads.workload.DescribedWorkload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class PassesTest {
+    private static final List<EventPoint> POINTS =
+            List.of(
+                    point("web", "call SELECT seats", Role.READ, "db"),
+                    point("web", "call UPDATE seats", Role.FIRST_IN_TRANSACTION, "db"),
+                    point("web", "call INSERT orders", Role.LATER_IN_TRANSACTION, "db"),
+                    point("web", "call COMMIT", Role.COMMIT, "db"),
+                    point("db", "fsync wal", Role.SYNC, ""),
+                    point("db", "reply COMMIT", Role.COMMIT, "web"),
+                    point("db", "write sort?", Role.INCIDENTAL, ""));
+
+    @TempDir private Path directory;
+    private final Rng rng = Rng.of(1, 1);
+
+    private static EventPoint point(String service, String event, Role role, String peer) {
+        return new EventPoint(new Site(service, event), "buy", 1, role, event.startsWith("reply"), peer, List.of(), false, false, false);
+    }
+
+    private Passes passes(Share share) throws IOException {
+        Path file =
+                Files.writeString(
+                        directory.resolve("ordeal.yaml"),
+                        """
+                        name: app
+                        services:
+                          db: {start: [sleep, "1"], ports: [5000]}
+                          web: {start: [sleep, "1"], ports: {client: 8000}}
+                        operations:
+                          buy: {http: "POST /{key}/{value}"}
+                        """);
+        Duration second = Duration.ofSeconds(1);
+        RunSpec spec =
+                new RunSpec(
+                        new DescribedWorkload(OwnLoad.OPERATIONS, null, 1), file.toString(), List.of(), second, 1, 2, 3, 1, 1, second,
+                        RunSpec.ClusterKind.VIRTUAL, null, true, false);
+        Profile profile =
+                new Profile(
+                        POINTS, true, Map.of(), 0,
+                        Map.of("web", List.of(), "db", List.of("web")),
+                        Map.of("web", List.of("db"), "db", List.of("web")),
+                        new Profile.Costs(100_000, 20_000, 1_000, 100));
+        return new Passes(profile, Calibration.ASSUMED, spec, Space.defaultFaults(spec), share);
+    }
+
+    private static EpisodeResults reaching(int episodes) {
+        return new EpisodeResults(episodes, IntStream.range(0, episodes).boxed().toList(), "");
+    }
+
+    private List<Turn> planFirstPass(Passes passes) {
+        List<Turn> turns = new ArrayList<>();
+        while (passes.hasUnplannedFirstPass()) {
+            turns.add(passes.takeTurn(rng).orElseThrow());
+        }
+        return turns;
+    }
+
+    private static List<String> ids(List<Turn> turns) {
+        return turns.stream().flatMap(turn -> turn.experiments().stream()).map(Experiment::id).toList();
+    }
+
+    @Test
+    void theFirstPassHasACommitUnderEachClassOfFaultAndEquivalentCrashPointsOnce() throws IOException {
+        List<Turn> turns = planFirstPass(passes(Share.ALL));
+
+        assertThat(ids(turns))
+                .doesNotHaveDuplicates()
+                .contains(
+                        "web|call COMMIT in buy|overlap",
+                        "web|call COMMIT in buy|pause",
+                        "web|call COMMIT in buy|partition",
+                        "web|after call COMMIT in buy|kill",
+                        "db|reply COMMIT in buy|late message",
+                        "db|reply COMMIT in buy|power",
+                        "db|after fsync wal in buy|power",
+                        "web|after call UPDATE seats in buy|kill",
+                        "web|call INSERT orders in buy|overlap")
+                .doesNotContain("web|after call INSERT orders in buy|kill", "web|after call SELECT seats in buy|kill")
+                .noneMatch(id -> id.contains("sort?"));
+        assertThat(turns.subList(0, 4)).map(turn -> turn.experiments().getFirst().group()).containsExactlyInAnyOrder(Experiment.Group.values());
+    }
+
+    @Test
+    void episodesThatDidNotBeginOrGotNoVerdictArePlannedAgain() throws IOException {
+        Passes passes = passes(Share.ALL);
+        List<Turn> turns = planFirstPass(passes);
+        List<String> firstIds = ids(turns.subList(0, 1));
+        Turn second = turns.get(1);
+
+        passes.learn(turns.getFirst(), reaching(2), true, false);
+        passes.learn(second, reaching(second.experiments().size()), false, false);
+
+        assertThat(ids(planFirstPass(passes)))
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(firstIds.stream().skip(2), ids(List.of(second)).stream()).toList());
+        assertThat(passes.statuses()).filteredOn(status -> status.tries() > 0).hasSize(2);
+    }
+
+    @Test
+    void anEventThatIsMissedTwiceLeavesTheFirstPassUntried() throws IOException {
+        Passes passes = passes(Share.ALL);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            planFirstPass(passes).forEach(turn -> passes.learn(turn, new EpisodeResults(turn.experiments().size(), List.of(), ""), true, false));
+        }
+
+        assertThat(passes.hasUnplannedFirstPass()).isFalse();
+        assertThat(passes.statuses()).filteredOn(Status::isOfFirstPass).isNotEmpty().allMatch(status -> status.isUnreached() && status.tries() == 0);
+    }
+
+    @Test
+    void shardsSplitTheFirstPass() throws IOException {
+        List<String> together = new ArrayList<>();
+        for (int shard = 0; shard < 4; shard++) {
+            List<String> own = ids(planFirstPass(passes(new Share(shard, 4, Map.of()))));
+            assertThat(own).isNotEmpty();
+            together.addAll(own);
+        }
+
+        assertThat(together).containsExactlyInAnyOrderElementsOf(ids(planFirstPass(passes(Share.ALL))));
+    }
+}
