@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.NodeId;
@@ -93,7 +94,13 @@ public interface Cluster extends AutoCloseable {
         return false;
     }
 
-    /// Holds the node that reaches a trigger, until the injections that `onReached` begins are in force.
+    /// The system calls of all nodes so far; 0 unless it is [exact][#isExact].
+@Internal
+default long systemCalls() {
+return 0;
+}
+
+/// Holds the node that reaches a trigger, until the injections that `onReached` begins are in force.
     ///
     /// @param fromNanos earlier events do not count
     default Cancellable arm(Trigger trigger, long fromNanos, Consumer<NodeId> onReached) {

@@ -513,7 +513,12 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
-    public void beginLoad() {
+public long systemCalls() {
+return isExact ? host.supervisor().orElseThrow().systemCalls() : 0;
+}
+
+@Override
+public void beginLoad() {
         if (isExact) {
             host.supervisor().orElseThrow().endStart();
         }

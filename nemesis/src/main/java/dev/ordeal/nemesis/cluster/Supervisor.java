@@ -17,7 +17,10 @@ public interface Supervisor {
     /// Stops counting them as those of the load.
     void endLoad();
 
-    /// Stops the node that reaches a trigger, until it is [released][#release].
+    /// The system calls of all programs so far.
+long systemCalls();
+
+/// Stops the node that reaches a trigger, until it is [released][#release].
     ///
     /// @param fromNanos earlier events do not count
     /// @param onStop must not block

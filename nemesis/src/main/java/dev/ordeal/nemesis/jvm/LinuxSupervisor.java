@@ -57,7 +57,12 @@ final class LinuxSupervisor implements Supervisor {
     }
 
     @Override
-    public void endLoad() {
+public long systemCalls() {
+return VirtualHost.simulation().world.events.syscalls.counts().total();
+}
+
+@Override
+public void endLoad() {
         VirtualHost.simulation().world.events.syscalls.endLoad();
     }
 

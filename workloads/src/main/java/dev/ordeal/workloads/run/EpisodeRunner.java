@@ -23,9 +23,6 @@ import java.util.stream.IntStream;
 final class EpisodeRunner {
     private static final long SECOND = 1_000_000_000L;
 
-    /// Workers have no port that tells when they are ready, and would still be starting during the first episode.
-    private static final long WARM_UP_NANOS = 5 * SECOND;
-
     private static final long RECOVERY_LIMIT_NANOS = 120 * SECOND;
 
     /// For opening a key while no fault has struck.
@@ -37,6 +34,7 @@ final class EpisodeRunner {
     private final Recorder recorder;
     private final LoadTime load;
     private final EpisodeRequests requests;
+private final IdleCalls idle;
     private final Set<String> keysOfRun = new HashSet<>();
     private final Set<String> openedKeys = new LinkedHashSet<>();
 
@@ -56,7 +54,8 @@ final class EpisodeRunner {
         this.clients = clients;
         this.recorder = recorder;
         load = new LoadTime(cluster.scheduler(), loadOver);
-        requests = new EpisodeRequests(spec.workload(), cluster, clients, load);
+        idle = new IdleCalls(cluster, load);
+requests = new EpisodeRequests(spec.workload(), cluster, clients, load);
         IntStream.rangeClosed(1, spec.keys())
                 .mapToObj(spec.workload()::key)
                 .forEach(keysOfRun::add);
@@ -65,7 +64,7 @@ final class EpisodeRunner {
     /// Completes when the last fault is lifted, with the reason if it could not run all episodes.
     CompletableFuture<Optional<String>> run(List<Episode> episodes) {
         CompletableFuture<Optional<String>> earlier =
-                load.waitFor(WARM_UP_NANOS).thenApply(warm -> Optional.empty());
+                idle.warmUp().thenApply(warm -> Optional.empty());
         for (int number = 0; number < episodes.size(); number++) {
             Course course = new Course(number, episodes.get(number));
             earlier =
@@ -220,7 +219,7 @@ final class EpisodeRunner {
                     .thenCompose(restarted ->
                             recovery == null
                                     ? completedFuture(Optional.empty())
-                                    : requests.prove(recovery, RECOVERY_LIMIT_NANOS));
+                                    : requests.prove(recovery, RECOVERY_LIMIT_NANOS).thenCompose(failure -> failure.isEmpty() ? idle.awaitRest() : completedFuture(failure)));
         }
 
         private CompletableFuture<Void> read() {

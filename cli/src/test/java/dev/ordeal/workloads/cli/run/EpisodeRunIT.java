@@ -96,6 +96,13 @@ final class EpisodeRunIT {
     }
 
     @Test
+    void theLoadEndsIfAFaultLeavesAProgramInABusyLoop() throws IOException {
+        replay(0, "spins", struck("a", "kill one:store", "fsync lists"));
+
+        assertThat(printed).contains("did not recover from kill one:store", "may be in a busy loop");
+    }
+
+    @Test
     void aRunInWhichNoFaultCameProvesNothing() throws IOException {
         replay(2, "none", struck("a", "kill one:store", "fsync other"));
 

@@ -1,6 +1,7 @@
 """lists.py ROLE DATA BUG: a web service that keeps lists in a store, and a worker that mails each new element.
 
-Its bugs: race (a list is read, changed and written), no-sync, gives-up (the worker stops at its first error), and fixed-keys.
+Its bugs: race (a list is read, changed and written), no-sync, gives-up (the worker stops at its first error), spins (it starts a
+busy loop then), and fixed-keys.
 """
 import json, os, queue, sys, threading, time, urllib.request
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -70,11 +71,18 @@ class Server(ThreadingHTTPServer):
         """A client has gone."""
 
 
+def spin() -> None:
+    while True:
+        time.sleep(0.001)
+
+
 while role == "worker":
     try:
         for job in call("GET", "http://store:7000/jobs"):
             call("POST", "http://mail.example/send", [job])
     except (OSError, ValueError, urllib.request.http.client.HTTPException):
+        if bug == "spins":
+            threading.Thread(target=spin).start()
         time.sleep(86400 if bug == "gives-up" else 1)
 
 if role == "store":
