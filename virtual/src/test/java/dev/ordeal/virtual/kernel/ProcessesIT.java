@@ -105,6 +105,11 @@ final class ProcessesIT {
     }
 
     @Test
+    void aLoopThatPollsWithoutWaitingLetsTimePass() throws IOException, InterruptedException {
+        assertThat(run(python("polling.py"))).endsWith("few rounds", "exit code 0");
+    }
+
+    @Test
     void aProgramIsKilledWhileAThreadSpins() throws IOException, InterruptedException {
         SimulatedMachines machines = new SimulatedMachines(folder, 1);
         LinuxProgram program = machines.start("one", python("spinning.py"));

@@ -47,7 +47,9 @@ public final class LinuxThread extends Strand {
     public long returnsTo;
 
     private byte @Nullable [] copiedIn;
-    private long callsMade;
+    final PollingLoop pollingLoop = new PollingLoop();
+
+private long callsMade;
     private long callsAnswered;
     private long signalsBeforeCall;
 

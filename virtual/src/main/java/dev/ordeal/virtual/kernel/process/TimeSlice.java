@@ -74,12 +74,14 @@ public final class TimeSlice {
                 return; // It has killed the entry point of its container.
             }
             if (answer == BLOCKED) {
-                thread.block();
+thread.pollingLoop.end();
+thread.block();
                 return;
             }
             program.traceCall(thread.call.number, answer.raw());
-            Batch batch = thread.process.batch;
-            if (batch != null
+            long pauseNanos = thread.pollingLoop.pauseAfter(thread.call, answer);
+Batch batch = thread.process.batch;
+if (batch != null && pauseNanos == 0
                     && answer != BY_KERNEL
                     && !turnEnds
                     && !thread.isHeld
@@ -88,6 +90,9 @@ public final class TimeSlice {
             }
             boolean hasCalled = resume(thread, answer);
             turn -= batch == null ? 0 : batch.close();
+if (batch != null && batch.hasMovedData) {
+thread.pollingLoop.end();
+}
             program.sharedClock.catchUp();
             if (!hasCalled) {
                 return;
@@ -98,7 +103,11 @@ public final class TimeSlice {
             if (thread.suspendedBy != null && thread.call == SystemCall.RT_SIGSUSPEND) {
                 continue; // No other thread may take its signal.
             }
-            if (turn <= 0 || turnEnds) {
+            if (pauseNanos > 0) {
+thread.retryIn(pauseNanos);
+return;
+}
+if (turn <= 0 || turnEnds) {
                 thread.ready();
                 return;
             }
