@@ -95,12 +95,12 @@ public interface Cluster extends AutoCloseable {
     }
 
     /// The system calls of all nodes so far; 0 unless it is [exact][#isExact].
-@Internal
-default long systemCalls() {
-return 0;
-}
+    @Internal
+    default long systemCalls() {
+        return 0;
+    }
 
-/// Holds the node that reaches a trigger, until the injections that `onReached` begins are in force.
+    /// Holds the node that reaches a trigger, until the injections that `onReached` begins are in force.
     ///
     /// @param fromNanos earlier events do not count
     default Cancellable arm(Trigger trigger, long fromNanos, Consumer<NodeId> onReached) {

@@ -513,12 +513,12 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
-public long systemCalls() {
-return isExact ? host.supervisor().orElseThrow().systemCalls() : 0;
-}
+    public long systemCalls() {
+        return isExact ? host.supervisor().orElseThrow().systemCalls() : 0;
+    }
 
-@Override
-public void beginLoad() {
+    @Override
+    public void beginLoad() {
         if (isExact) {
             host.supervisor().orElseThrow().endStart();
         }

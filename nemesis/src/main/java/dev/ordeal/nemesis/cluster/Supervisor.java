@@ -18,9 +18,9 @@ public interface Supervisor {
     void endLoad();
 
     /// The system calls of all programs so far.
-long systemCalls();
+    long systemCalls();
 
-/// Stops the node that reaches a trigger, until it is [released][#release].
+    /// Stops the node that reaches a trigger, until it is [released][#release].
     ///
     /// @param fromNanos earlier events do not count
     /// @param onStop must not block

@@ -57,12 +57,12 @@ final class LinuxSupervisor implements Supervisor {
     }
 
     @Override
-public long systemCalls() {
-return VirtualHost.simulation().world.events.syscalls.counts().total();
-}
+    public long systemCalls() {
+        return VirtualHost.simulation().world.events.syscalls.counts().total();
+    }
 
-@Override
-public void endLoad() {
+    @Override
+    public void endLoad() {
         VirtualHost.simulation().world.events.syscalls.endLoad();
     }
 

@@ -34,7 +34,7 @@ final class EpisodeRunner {
     private final Recorder recorder;
     private final LoadTime load;
     private final EpisodeRequests requests;
-private final IdleCalls idle;
+    private final IdleCalls idle;
     private final Set<String> keysOfRun = new HashSet<>();
     private final Set<String> openedKeys = new LinkedHashSet<>();
 
@@ -55,7 +55,7 @@ private final IdleCalls idle;
         this.recorder = recorder;
         load = new LoadTime(cluster.scheduler(), loadOver);
         idle = new IdleCalls(cluster, load);
-requests = new EpisodeRequests(spec.workload(), cluster, clients, load);
+        requests = new EpisodeRequests(spec.workload(), cluster, clients, load);
         IntStream.rangeClosed(1, spec.keys())
                 .mapToObj(spec.workload()::key)
                 .forEach(keysOfRun::add);
@@ -219,7 +219,11 @@ requests = new EpisodeRequests(spec.workload(), cluster, clients, load);
                     .thenCompose(restarted ->
                             recovery == null
                                     ? completedFuture(Optional.empty())
-                                    : requests.prove(recovery, RECOVERY_LIMIT_NANOS).thenCompose(failure -> failure.isEmpty() ? idle.awaitRest() : completedFuture(failure)));
+                                    : requests.prove(recovery, RECOVERY_LIMIT_NANOS)
+                                            .thenCompose(failure ->
+                                                    failure.isEmpty()
+                                                            ? idle.awaitRest()
+                                                            : completedFuture(failure)));
         }
 
         private CompletableFuture<Void> read() {

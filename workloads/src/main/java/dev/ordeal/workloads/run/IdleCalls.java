@@ -34,7 +34,9 @@ final class IdleCalls {
     CompletableFuture<Void> warmUp() {
         CompletableFuture<Void> earlier = completedFuture(null);
         for (int second = 0; second < WARM_UP_SECONDS; second++) {
-            earlier = earlier.thenCompose(over -> callsOfNextSecond()).thenAccept(calls -> usualPerSecond = Math.min(usualPerSecond, calls));
+            earlier =
+                    earlier.thenCompose(over -> callsOfNextSecond())
+                            .thenAccept(calls -> usualPerSecond = Math.min(usualPerSecond, calls));
         }
         return earlier;
     }
@@ -52,7 +54,10 @@ final class IdleCalls {
                     }
                     return secondsLeft > 1
                             ? awaitRest(secondsLeft - 1)
-                            : completedFuture(Optional.of("without any request, it makes %s system calls in a second instead of %s, so a program may be in a busy loop".formatted(calls, usualPerSecond)));
+                            : completedFuture(
+                                    Optional.of(
+                                            "without any request, it makes %s system calls in a second instead of %s, so a program may be in a busy loop"
+                                                    .formatted(calls, usualPerSecond)));
                 });
     }
 

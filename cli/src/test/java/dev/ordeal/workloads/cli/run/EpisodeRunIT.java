@@ -99,7 +99,8 @@ final class EpisodeRunIT {
     void theLoadEndsIfAFaultLeavesAProgramInABusyLoop() throws IOException {
         replay(0, "spins", struck("a", "kill one:store", "fsync lists"));
 
-        assertThat(printed).contains("did not recover from kill one:store", "may be in a busy loop");
+        assertThat(printed)
+                .contains("did not recover from kill one:store", "may be in a busy loop");
     }
 
     @Test

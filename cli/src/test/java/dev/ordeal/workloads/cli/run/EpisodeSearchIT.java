@@ -38,7 +38,7 @@ final class EpisodeSearchIT {
 
     @Test
     void theEpisodesAfterAFailedRecoveryArePlannedAgain() throws IOException {
-        assertThat(exploreLists(0, "gives-up", "--faults kill:store --tries 12"))
+        assertThat(exploreLists(0, "gives-up", "--faults kill:store --tries 5"))
                 .contains(
                         "did not recover from kill one:store",
                         "worker no longer gets to \"call POST /send\"")

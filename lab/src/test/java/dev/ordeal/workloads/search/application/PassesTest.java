@@ -37,7 +37,17 @@ final class PassesTest {
     private final Rng rng = Rng.of(1, 1);
 
     private static EventPoint point(String service, String event, Role role, String peer) {
-        return new EventPoint(new Site(service, event), "buy", 1, role, event.startsWith("reply"), peer, List.of(), false, false, false);
+        return new EventPoint(
+                new Site(service, event),
+                "buy",
+                1,
+                role,
+                event.startsWith("reply"),
+                peer,
+                List.of(),
+                false,
+                false,
+                false);
     }
 
     private Passes passes(Share share) throws IOException {
@@ -55,11 +65,26 @@ final class PassesTest {
         Duration second = Duration.ofSeconds(1);
         RunSpec spec =
                 new RunSpec(
-                        new DescribedWorkload(OwnLoad.OPERATIONS, null, 1), file.toString(), List.of(), second, 1, 2, 3, 1, 1, second,
-                        RunSpec.ClusterKind.VIRTUAL, null, true, false);
+                        new DescribedWorkload(OwnLoad.OPERATIONS, null, 1),
+                        file.toString(),
+                        List.of(),
+                        second,
+                        1,
+                        2,
+                        3,
+                        1,
+                        1,
+                        second,
+                        RunSpec.ClusterKind.VIRTUAL,
+                        null,
+                        true,
+                        false);
         Profile profile =
                 new Profile(
-                        POINTS, true, Map.of(), 0,
+                        POINTS,
+                        true,
+                        Map.of(),
+                        0,
                         Map.of("web", List.of(), "db", List.of("web")),
                         Map.of("web", List.of("db"), "db", List.of("web")),
                         new Profile.Costs(100_000, 20_000, 1_000, 100));
@@ -79,11 +104,15 @@ final class PassesTest {
     }
 
     private static List<String> ids(List<Turn> turns) {
-        return turns.stream().flatMap(turn -> turn.experiments().stream()).map(Experiment::id).toList();
+        return turns.stream()
+                .flatMap(turn -> turn.experiments().stream())
+                .map(Experiment::id)
+                .toList();
     }
 
     @Test
-    void theFirstPassHasACommitUnderEachClassOfFaultAndEquivalentCrashPointsOnce() throws IOException {
+    void theFirstPassHasACommitUnderEachClassOfFaultAndEquivalentCrashPointsOnce()
+            throws IOException {
         List<Turn> turns = planFirstPass(passes(Share.ALL));
 
         assertThat(ids(turns))
@@ -98,9 +127,13 @@ final class PassesTest {
                         "db|after fsync wal in buy|power",
                         "web|after call UPDATE seats in buy|kill",
                         "web|call INSERT orders in buy|overlap")
-                .doesNotContain("web|after call INSERT orders in buy|kill", "web|after call SELECT seats in buy|kill")
+                .doesNotContain(
+                        "web|after call INSERT orders in buy|kill",
+                        "web|after call SELECT seats in buy|kill")
                 .noneMatch(id -> id.contains("sort?"));
-        assertThat(turns.subList(0, 4)).map(turn -> turn.experiments().getFirst().group()).containsExactlyInAnyOrder(Experiment.Group.values());
+        assertThat(turns.subList(0, 4))
+                .map(turn -> turn.experiments().getFirst().group())
+                .containsExactlyInAnyOrder(Experiment.Group.values());
     }
 
     @Test
@@ -114,7 +147,9 @@ final class PassesTest {
         passes.learn(second, reaching(second.experiments().size()), false, false);
 
         assertThat(ids(planFirstPass(passes)))
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(firstIds.stream().skip(2), ids(List.of(second)).stream()).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(firstIds.stream().skip(2), ids(List.of(second)).stream())
+                                .toList());
         assertThat(passes.statuses()).filteredOn(status -> status.tries() > 0).hasSize(2);
     }
 
@@ -122,11 +157,20 @@ final class PassesTest {
     void anEventThatIsMissedTwiceLeavesTheFirstPassUntried() throws IOException {
         Passes passes = passes(Share.ALL);
         for (int attempt = 0; attempt < 2; attempt++) {
-            planFirstPass(passes).forEach(turn -> passes.learn(turn, new EpisodeResults(turn.experiments().size(), List.of(), ""), true, false));
+            planFirstPass(passes)
+                    .forEach(turn ->
+                            passes.learn(
+                                    turn,
+                                    new EpisodeResults(turn.experiments().size(), List.of(), ""),
+                                    true,
+                                    false));
         }
 
         assertThat(passes.hasUnplannedFirstPass()).isFalse();
-        assertThat(passes.statuses()).filteredOn(Status::isOfFirstPass).isNotEmpty().allMatch(status -> status.isUnreached() && status.tries() == 0);
+        assertThat(passes.statuses())
+                .filteredOn(Status::isOfFirstPass)
+                .isNotEmpty()
+                .allMatch(status -> status.isUnreached() && status.tries() == 0);
     }
 
     @Test
@@ -138,6 +182,7 @@ final class PassesTest {
             together.addAll(own);
         }
 
-        assertThat(together).containsExactlyInAnyOrderElementsOf(ids(planFirstPass(passes(Share.ALL))));
+        assertThat(together)
+                .containsExactlyInAnyOrderElementsOf(ids(planFirstPass(passes(Share.ALL))));
     }
 }

@@ -252,7 +252,10 @@ public final class EpisodeDesigns {
             case CUT_FROM_PEERS -> Math.max(MIN_FAILOVER_NANOS, scale.maxNanos());
             case OUTSIDE_LOST, OUTSIDE_429, OUTSIDE_503 ->
                     varies ? LATE_EVENT_NANOS + scale.draw(rng) : LATE_EVENT_NANOS;
-            case OUTSIDE_LATE, LATE_MESSAGE, PARTITION, PAUSE ->
+            // Each call has a long pause before it, and each reply a long delay, so its partition
+            // need not be long as well.
+            case PARTITION -> varies || !isIdle ? scale.draw(rng) : scale.drawLong(rng);
+            case OUTSIDE_LATE, LATE_MESSAGE, PAUSE ->
                     varies ? scale.draw(rng) : scale.drawLong(rng);
             case ROLLING_STOP -> SPREAD_REQUESTS * SECOND;
             case STOP, KILL, POWER, DISK_ERROR -> {

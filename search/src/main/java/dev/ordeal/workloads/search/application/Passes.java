@@ -145,7 +145,11 @@ public final class Passes {
         }
         groups.remove(group.get());
         groups.add(group.get());
-        queue.removeIf(experiment -> experiment.group() != group.get());
+        // The few second attempts are not worth a start for each group.
+        if (!isOfFirstPass
+                || queue.stream().anyMatch(experiment -> counts(experiment).missed == 0)) {
+            queue.removeIf(experiment -> experiment.group() != group.get());
+        }
         Collections.shuffle(queue, rng.random());
         queue.sort(
                 Comparator.comparingInt(this::round)
@@ -156,7 +160,8 @@ public final class Passes {
         // A caller that cannot reconnect to its database would be cured by its own restart. Broken
         // connections often crash a program.
         taken.sort(
-                Comparator.comparing((Experiment experiment) ->
+                Comparator.comparing(Experiment::group)
+                        .thenComparing(experiment ->
                                 experiment.column().restarts()
                                         && profile.holdsData(experiment.point().service()))
                         .thenComparing(
@@ -177,7 +182,8 @@ public final class Passes {
     /// How many of the first fit into a try. A small rest is no reason for another start.
     private int affordable(List<Experiment> queue) {
         long budget = STARTS_PER_TRY * profile.costs().ofStart();
-        boolean hasSmallRest = queue.stream().mapToLong(this::cost).sum() <= budget + budget / 2;
+        boolean hasSmallRest =
+                queue.stream().mapToLong(this::cost).sum() <= budget + profile.costs().ofStart();
         int count = 0;
         for (long spent = 0;
                 count < Math.min(queue.size(), MAX_EPISODES)
@@ -194,7 +200,9 @@ public final class Passes {
         return requests
                 + switch (experiment.group()) {
                     case OVERLAPS -> 0;
-                    case DELAYS -> SECONDS_OF_LONG_FAULT * costs.ofIdleSecond();
+                    // Some servers replace a process that waits for too long.
+                    case DELAYS ->
+                            SECONDS_OF_LONG_FAULT * costs.ofIdleSecond() + costs.ofRestart() / 8;
                     case RESTARTS, POWER -> costs.ofRestart();
                 };
     }

@@ -52,8 +52,8 @@ public final class Batch {
     private long closingsSeen;
     private boolean isOpen;
 
-/// Whether a call of the batch that was closed last has read or written something.
-boolean hasMovedData;
+    /// Whether a call of the batch that was closed last has read or written something.
+    boolean hasMovedData;
 
     Batch(LinuxProcess process) {
         this.process = process;
@@ -120,9 +120,9 @@ boolean hasMovedData;
     /// @return their number
     int close() {
         hasMovedData = false;
-if (!isOpen) {
-return 0;
-}
+        if (!isOpen) {
+            return 0;
+        }
         isOpen = false;
         SHARED.putInt(CALLS_LEFT, 0);
         int count = SHARED.getInt(CALLS_MADE);
@@ -131,8 +131,8 @@ return 0;
             int answer = SHARED.getInt(at + 4);
             process.program.sharedClock.catchUp(SHARED.getLong(at + 16));
             if (answer > 0) {
-hasMovedData = true;
-Batchable socket = connections.get(SHARED.getInt(at + 8)).socket;
+                hasMovedData = true;
+                Batchable socket = connections.get(SHARED.getInt(at + 8)).socket;
                 Result done =
                         call == SystemCall.READ.number
                                 ? socket.skip(answer)

@@ -49,7 +49,7 @@ public final class LinuxThread extends Strand {
     private byte @Nullable [] copiedIn;
     final PollingLoop pollingLoop = new PollingLoop();
 
-private long callsMade;
+    private long callsMade;
     private long callsAnswered;
     private long signalsBeforeCall;
 

@@ -28,7 +28,13 @@ final class PollingLoop {
             case EPOLL_WAIT, EPOLL_PWAIT, EPOLL_PWAIT2, POLL, PPOLL, SELECT, PSELECT6 -> {
                 return Math.clamp((++polls - POLLS_WITHOUT_PAUSE) * STEP_NANOS, 0, MAX_PAUSE_NANOS);
             }
-            case EPOLL_CTL, CLOCK_GETTIME, GETTIMEOFDAY, TIME, SCHED_YIELD, GETPID, RT_SIGPROCMASK -> {}
+            case EPOLL_CTL,
+                    CLOCK_GETTIME,
+                    GETTIMEOFDAY,
+                    TIME,
+                    SCHED_YIELD,
+                    GETPID,
+                    RT_SIGPROCMASK -> {}
             default -> {
                 if (answer != Errno.EAGAIN) {
                     end();

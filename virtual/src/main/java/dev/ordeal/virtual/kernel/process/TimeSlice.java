@@ -74,14 +74,15 @@ public final class TimeSlice {
                 return; // It has killed the entry point of its container.
             }
             if (answer == BLOCKED) {
-thread.pollingLoop.end();
-thread.block();
+                thread.pollingLoop.end();
+                thread.block();
                 return;
             }
             program.traceCall(thread.call.number, answer.raw());
             long pauseNanos = thread.pollingLoop.pauseAfter(thread.call, answer);
-Batch batch = thread.process.batch;
-if (batch != null && pauseNanos == 0
+            Batch batch = thread.process.batch;
+            if (batch != null
+                    && pauseNanos == 0
                     && answer != BY_KERNEL
                     && !turnEnds
                     && !thread.isHeld
@@ -90,9 +91,9 @@ if (batch != null && pauseNanos == 0
             }
             boolean hasCalled = resume(thread, answer);
             turn -= batch == null ? 0 : batch.close();
-if (batch != null && batch.hasMovedData) {
-thread.pollingLoop.end();
-}
+            if (batch != null && batch.hasMovedData) {
+                thread.pollingLoop.end();
+            }
             program.sharedClock.catchUp();
             if (!hasCalled) {
                 return;
@@ -104,10 +105,10 @@ thread.pollingLoop.end();
                 continue; // No other thread may take its signal.
             }
             if (pauseNanos > 0) {
-thread.retryIn(pauseNanos);
-return;
-}
-if (turn <= 0 || turnEnds) {
+                thread.retryIn(pauseNanos);
+                return;
+            }
+            if (turn <= 0 || turnEnds) {
                 thread.ready();
                 return;
             }
