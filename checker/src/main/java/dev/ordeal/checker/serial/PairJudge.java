@@ -141,6 +141,15 @@ final class PairJudge {
                             .formatted(episode.fault(), episode.second().answerText()));
             return;
         }
+        if (!pair.isRetry() && !episode.first().isDone() && !episode.second().isDone()) {
+            doubts.add(
+                    "neither request succeeded with %s: they got %s and %s"
+                            .formatted(
+                                    episode.fault(),
+                                    episode.first().answerText(),
+                                    episode.second().answerText()));
+            return;
+        }
         matched.add(episode.key());
         references
                 .stateOf(episode, episode.finalRounds().getFirst())

@@ -171,6 +171,11 @@ final class SerialCheckTest {
     }
 
     @Test
+    void aRaceInWhichBothFailPassesNothing() {
+        assertNotCompared(judge(race(401, 401, count(0))), "neither request succeeded");
+    }
+
+    @Test
     void twoSuccessesAreAViolationIfEachOrderRefusesOne() {
         secondStatus = 409;
         serial = done -> count(Math.min(done, 1));
