@@ -117,6 +117,9 @@ final class SerialTally {
             notReached.add("all, since no request was surveyed");
         }
         List<String> remarks = new ArrayList<>(notes);
+        suspects.values()
+                .forEach(anomaly ->
+                        remarks.add("seen, but not confirmed yet: " + anomaly.sentence()));
         survey.harmless.forEach(
                 request -> remarks.add(request.name() + " changes nothing, and was not paired"));
         Optional<String> whyUndecided =

@@ -4,7 +4,6 @@ import dev.ordeal.checker.serial.Purpose;
 import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.checker.serial.SerialKeys;
 import dev.ordeal.nemesis.client.Operation;
-import dev.ordeal.nemesis.fault.OutsideFault;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Episode.Disruption;
 import dev.ordeal.workloads.plan.Episode.Recovery;
@@ -29,8 +28,8 @@ import java.util.stream.Stream;
 final class SerialTry {
     private static final long SECOND = 1_000_000_000L;
 
-    /// For a caller that repeats a request to an outside service with a backoff.
-    private static final long AFTER_LOST_ANSWER_NANOS = 60 * SECOND;
+    /// For jobs that are repeated with a backoff, or picked up by a sweep. Their effects at stubs must come within their episode.
+    private static final long AFTER_RETRY_NANOS = 60 * SECOND;
 
     /// An interrupted request may have left a lock with a lease, so a confirmation retries it only after this time.
     private static final long LEASE_NANOS = 120 * SECOND;
@@ -159,16 +158,11 @@ final class SerialTry {
     }
 
     private void addTest(Interference interference, long retryDelayNanos) {
-        boolean isOutside = interference.strike().fault() instanceof OutsideFault;
         String key =
                 interference.pairing().isRetry()
                         ? add(
                                 Purpose.RETRY,
-                                Math.max(
-                                        supply.settleNanos(),
-                                        isOutside && supply.check.waits()
-                                                ? AFTER_LOST_ANSWER_NANOS
-                                                : 0),
+                                supply.check.waits() ? AFTER_RETRY_NANOS : supply.settleNanos(),
                                 episode -> retry(episode, interference, retryDelayNanos))
                         : add(
                                 Purpose.RACE,
