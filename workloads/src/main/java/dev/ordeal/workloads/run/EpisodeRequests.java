@@ -174,7 +174,10 @@ final class EpisodeRequests {
                     }
                     return load.waitFor(
                                     Math.max(MIN_PAUSE_NANOS, elapsed / PAUSES_PER_ELAPSED_TIME))
-                            .thenCompose(later -> repeat(firstNanos, limitNanos, attempt));
+                            // A service may crash only when it notices the fault.
+                            .thenCompose(later ->
+                                    load.isOver() ? completedFuture(null) : cluster.restart())
+                            .thenCompose(restarted -> repeat(firstNanos, limitNanos, attempt));
                 });
     }
 }

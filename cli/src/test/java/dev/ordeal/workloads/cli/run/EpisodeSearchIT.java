@@ -75,6 +75,28 @@ final class EpisodeSearchIT {
     }
 
     @Test
+    void aCrashEndsNoTryBeforeItsOtherEpisodes() throws IOException {
+        DescribedService service = Lists.in(directory, "none");
+        Path program = directory.resolve("lists.py");
+        Files.writeString(
+                program,
+                Files.readString(program)
+                        .replace("time.sleep(86400 if bug == \"gives-up\" else 1)", "raise"));
+
+        assertThat(service.ordeal(1, EXPLORE + "--faults kill:store --tries 2 --keep-going"))
+                .containsOnlyOnce("\nbug ")
+                .doesNotContain("planned again");
+        assertThat(
+                        SearchPage.read(
+                                        Folders.list(directory.resolve("results/searches"))
+                                                .getFirst())
+                                .orElseThrow()
+                                .grid())
+                .filteredOn(cell -> cell.violated() > 0)
+                .hasSizeGreaterThan(3);
+    }
+
+    @Test
     void episodesShareTheKeysOfAnApplicationThatKnowsNoOthers() throws IOException {
         assertThat(exploreLists(2, "fixed-keys", "--faults hold --tries 2"))
                 .contains("a new key does not behave like the first ones", "2 valid")
