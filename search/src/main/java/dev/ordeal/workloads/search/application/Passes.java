@@ -138,7 +138,7 @@ public final class Passes {
         Optional<Group> group =
                 groups.stream()
                         .filter(next ->
-                                queue.stream().anyMatch(experiment -> experiment.group() == next))
+                                queue.stream().anyMatch(experiment -> group(experiment) == next))
                         .findFirst();
         if (group.isEmpty()) {
             return Optional.empty();
@@ -148,7 +148,7 @@ public final class Passes {
         // The few second attempts are not worth a start for each group.
         if (!isOfFirstPass
                 || queue.stream().anyMatch(experiment -> counts(experiment).missed == 0)) {
-            queue.removeIf(experiment -> experiment.group() != group.get());
+            queue.removeIf(experiment -> group(experiment) != group.get());
         }
         Collections.shuffle(queue, rng.random());
         queue.sort(
@@ -167,6 +167,13 @@ public final class Passes {
                         .thenComparing(
                                 experiment -> experiment.column() == GridFault.BROKEN_CONNECTIONS));
         return Optional.of(new Turn(taken, isOfFirstPass));
+    }
+
+    /// A shard has too few overlaps to pay for a start of their own.
+    private Group group(Experiment experiment) {
+        return share.shards() > 1 && experiment.group() == Group.DELAYS
+                ? Group.OVERLAPS
+                : experiment.group();
     }
 
     /// An experiment whose event seldom comes gets fewer turns.
