@@ -114,7 +114,9 @@ final class RetestTally {
                 new Tally()
                         .count(ExitCode.VALID, tested)
                         .count(ExitCode.UNDECIDED, tries - tested)
-                        .note(Conclusion.VIOLATION, expected != null || other != null)
+                        .note(
+                                Conclusion.VIOLATION,
+                                staleServices.isEmpty() && (expected != null || other != null))
                         .note(Conclusion.INTERRUPTED, wasInterrupted)
                         .note(Conclusion.DOUBT, doubt().isPresent())
                         .note(Conclusion.NOT_EXERCISED, notExercised.isPresent())
