@@ -12,6 +12,7 @@ import dev.ordeal.workloads.plan.FreshKeys;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.Try;
+import dev.ordeal.workloads.search.application.Survey;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -97,12 +98,10 @@ final class EpisodeTries implements RetestPlans {
                 IntStream.rangeClosed(1, stored.spec().keys())
                         .mapToObj(workload::key)
                         .anyMatch(finding.key()::equals);
-        if (!hasFixedKey) {
-            IntStream.range(0, episodes.size())
-                    .forEach(place ->
-                            episodes.set(
-                                    place,
-                                    episodes.get(place).onKey(FreshKeys.key(workload, place))));
+        for (int place = 0; place < episodes.size(); place++) {
+            Episode episode = withOwnLogIn(episodes.get(place), place);
+            episodes.set(
+                    place, hasFixedKey ? episode : episode.onKey(FreshKeys.key(workload, place)));
         }
         return stored.withEpisodes(FreshKeys.withFreshValues(episodes))
                 .withSeed(Rng.of(seed, index).seed());
@@ -121,6 +120,18 @@ final class EpisodeTries implements RetestPlans {
             awaitsEvents &= !hasNotRecovered(run.outcome().history());
             planTries();
         }
+    }
+
+    /// A fault in a log-in needs a client that is new.
+    private static Episode withOwnLogIn(Episode episode, int place) {
+        Episode.Request first = episode.first();
+        return first == null || first.client() < Survey.REGULAR_CLIENTS
+                ? episode
+                : episode.withFirst(
+                        new Episode.Request(
+                                Survey.REGULAR_CLIENTS + place,
+                                first.operation(),
+                                first.delayNanos()));
     }
 
     static boolean hasNotRecovered(History history) {
@@ -157,11 +168,13 @@ final class EpisodeTries implements RetestPlans {
         }
         List<Episode> first = new ArrayList<>(List.of(originals.getFirst()));
         if (finding.disruption() != null) {
-            first.add(
-                    finding.withDisruption(null)
-                            .withRecovery(null)
-                            .withAfter(List.of())
-                            .withReads(finding.disruption().waitNanos(), finding.reads()));
+            if (!triggers.isEmpty()) {
+                first.add(
+                        finding.withDisruption(null)
+                                .withRecovery(null)
+                                .withAfter(List.of())
+                                .withReads(finding.disruption().waitNanos(), finding.reads()));
+            }
             first.addAll(longVariants(originals));
         }
         first.reversed().forEach(open::addFirst);

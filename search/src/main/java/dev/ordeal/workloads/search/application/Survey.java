@@ -29,7 +29,7 @@ public final class Survey {
     private static final String LATE_WORK = "survey of late work";
 
     /// So many clients also carry out the reads of the end. The others have not logged in when their episode begins.
-    static final int REGULAR_CLIENTS = 3;
+    public static final int REGULAR_CLIENTS = 3;
 
     private static final long PAUSE_NANOS = 2_000 * MILLI;
     private static final long IDLE_NANOS = 11_000 * MILLI;
