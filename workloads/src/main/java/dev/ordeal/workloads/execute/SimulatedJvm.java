@@ -102,6 +102,9 @@ final class SimulatedJvm implements AutoCloseable {
     /// Whether it has answered its last request.
     private boolean isInStep;
 
+    /// Null until the history of the last try has been read for it.
+    private @Nullable Boolean lastTryBeganLoad;
+
     private final Writer requests;
     private final BufferedReader answers;
 
@@ -221,7 +224,10 @@ final class SimulatedJvm implements AutoCloseable {
 
     /// Whether the last try got past the start of its nodes.
     boolean hasBegunLoad() {
-        return hasBegunLoad(lastTry());
+        if (lastTryBeganLoad == null) {
+            lastTryBeganLoad = hasBegunLoad(lastTry());
+        }
+        return lastTryBeganLoad;
     }
 
     private static boolean hasBegunLoad(RunDirectory run) {
@@ -237,6 +243,7 @@ final class SimulatedJvm implements AutoCloseable {
         runs++;
         progress = LOADING;
         isInStep = false;
+        lastTryBeganLoad = null;
         try {
             for (Path left : Folders.list(folder.path())) {
                 if (!left.endsWith(LOG)) {
@@ -266,7 +273,7 @@ final class SimulatedJvm implements AutoCloseable {
                 String nodes = run.resolve(InsideRun.NODES).toString();
                 String moved = directory == null ? InsideRun.NODES : directory.nodes().toString();
                 String why = Files.readString(failure).replace(nodes, moved);
-                if (!hasBegunLoad(directory == null ? lastTry() : directory)) {
+                if (!(directory == null ? hasBegunLoad() : hasBegunLoad(directory))) {
                     why = DateHint.addTo(why, scenario);
                 }
                 throw Files.exists(run.resolve(InsideRun.UNANSWERED))
