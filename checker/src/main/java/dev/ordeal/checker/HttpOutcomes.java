@@ -71,7 +71,7 @@ public final class HttpOutcomes {
     public static List<HttpOutcome> in(History history) {
         List<Integer> operations =
                 IntStream.range(0, history.size())
-                        .filter(i -> !history.responses(i).all().isEmpty())
+                        .filter(i -> isOfHttp(history.responses(i)))
                         .filter(i -> !history.f(i).startsWith(Operation.OF_CHECK))
                         .boxed()
                         .toList();
@@ -85,17 +85,28 @@ public final class HttpOutcomes {
                 .toList();
     }
 
+    /// An operation in SQL may log in first.
+    private static boolean isOfHttp(Responses responses) {
+        return responses.all().stream()
+                .anyMatch(response ->
+                        response.step() != Responses.LOGIN
+                                || response.status() == 0
+                                || response.status() >= 400);
+    }
+
     /// A proxy or a server may accept requests before what is behind it has started, so the runner repeats its first ones.
     private boolean waitsForTheStart(int i) {
         ErrorKind kind = history.responses(i).errorKind();
         return history.invokedNanos(i) < loadNanos
-                && (kind == ErrorKind.NOT_SERVED || kind == ErrorKind.OTHER);
+                && (kind == ErrorKind.NOT_SERVED
+                        || kind == ErrorKind.GRAPHQL_ERROR
+                        || kind == ErrorKind.OTHER);
     }
 
     private HttpOutcome of(int i) {
         Responses responses = history.responses(i);
         Responses.Response last = responses.all().getLast();
-        if (responses.errorKind() != null && responses.errorKind() != ErrorKind.REFUSED_HALFWAY) {
+        if (isError(responses)) {
             return new HttpOutcome(i, responses.status(), true, place(last), period(i));
         }
         // One copy of a request may crash the server while the other succeeds.
@@ -106,6 +117,16 @@ public final class HttpOutcomes {
                 .findFirst()
                 .map(copy -> new HttpOutcome(i, copy.status(), true, place(copy), period(i)))
                 .orElseGet(() -> new HttpOutcome(i, responses.status(), false, -1, period(i)));
+    }
+
+    /// A compare-and-set may fail although each of its responses is a regular one.
+    private static boolean isError(Responses responses) {
+        return switch (responses.errorKind()) {
+            case null -> false;
+            case REFUSED_HALFWAY -> false;
+            case REJECTED, UNEXPECTED_RESPONSE, GRAPHQL_ERROR, NOT_SERVED -> true;
+            case OTHER -> responses.status() == 0;
+        };
     }
 
     private static boolean hasTwoCopies(Responses responses, int step) {

@@ -129,6 +129,9 @@ public record HttpCall(
         if (mayBeCutOff(response)) {
             return ErrorKind.OTHER;
         }
+        if (!graphQlErrors(response).isEmpty()) {
+            return ErrorKind.GRAPHQL_ERROR;
+        }
         return isListedAsOk(response)
                 ? ErrorKind.UNEXPECTED_RESPONSE
                 : ErrorKind.ofStatus(response.status());
@@ -143,11 +146,7 @@ public record HttpCall(
             return new Completion.Unknown(
                     "the response has no Content-Length, and may be cut off: " + quoted.get());
         }
-        List<JsonNode> errors =
-                reading.dialect != Dialect.PLAIN
-                                && (response.status() < 300 || isListedAsOk(response))
-                        ? GraphQl.errors(response.body())
-                        : List.of();
+        List<JsonNode> errors = graphQlErrors(response);
         Optional<Statuses.Meaning> meaning =
                 errors.isEmpty()
                         ? statuses.of(response)
@@ -164,6 +163,14 @@ public record HttpCall(
                                     : "%s is a GraphQL error: if it is a regular answer, add  refused: [%s TEXT]  with a text of the error"
                                             .formatted(quoted.get(), response.status()));
         };
+    }
+
+    /// None if the status already says that the request was not done.
+    private List<JsonNode> graphQlErrors(HttpSession.Response response) {
+        return reading.dialect != Dialect.PLAIN
+                        && (response.status() < 300 || isListedAsOk(response))
+                ? GraphQl.errors(response.body())
+                : List.of();
     }
 
     private boolean needsBody(HttpSession.Response response) {

@@ -42,7 +42,7 @@ final class PageReader {
     /// The result has all rows, and the kept values are those of the first page.
     Reply read(Hop start) {
         Reply first = fetch.apply(start);
-        if (!(first.outcome() instanceof Completion.Ok) || first.isAbsent()) {
+        if (!(first.outcome() instanceof Completion.Ok) || first.isAbsentBy(call.statuses())) {
             return first;
         }
         Reply last = readFrom(start, first);
@@ -69,7 +69,7 @@ final class PageReader {
         Reply reply = first;
         int equalPages = 0;
         for (int number = 1; ; number++) {
-            List<?> page = reply.rows().orElse(null);
+            List<?> page = rowsOf(reply).orElse(null);
             if (page == null) {
                 return reply.unknown(
                         "page %s is no list: say where its rows are, as in  result: /items"
@@ -94,21 +94,22 @@ final class PageReader {
                     && BEYOND_THE_END.contains(following.status())) {
                 return ifLast;
             }
-            if (!(following.outcome() instanceof Completion.Ok) || following.isAbsent()) {
+            if (!(following.outcome() instanceof Completion.Ok)
+                    || following.isAbsentBy(call.statuses())) {
                 return following.isExpired()
                         ? following
                         : following.unknown(
                                 "page %s: %s".formatted(number + 1, following.summary()));
             }
             equalPages =
-                    following.rows().equals(reply.rows()) && !page.isEmpty() ? equalPages + 1 : 0;
+                    rowsOf(following).equals(rowsOf(reply)) && !page.isEmpty() ? equalPages + 1 : 0;
             if (equalPages == MAX_EQUAL_PAGES) {
                 return reply.unknown(
                         "the server sends the same page again and again: correct  pages, or add  more  to it");
             }
             if (number > pages.max()
                     || (number == pages.max()
-                            && !following.rows().equals(Optional.of(List.of())))) {
+                            && !rowsOf(following).equals(Optional.of(List.of())))) {
                 return reply.unknown(
                         "the list has more than %s pages: raise  max  under pages"
                                 .formatted(pages.max()));
@@ -116,6 +117,11 @@ final class PageReader {
             hop = next;
             reply = following;
         }
+    }
+
+    /// Some servers write an empty list as `null`.
+    private static Optional<List<?>> rowsOf(Reply page) {
+        return page.outcome().equals(Completion.saw(null)) ? Optional.of(List.of()) : page.rows();
     }
 
     private void add(List<?> page) {

@@ -20,10 +20,10 @@ public record Polling(SortedMap<String, String> until, int retries, Duration int
     }
 
     /// Returns the reply to the last attempt.
-    Reply poll(Supplier<Reply> attempt, Variables variables) {
+    Reply poll(Supplier<Reply> attempt, Statuses statuses, Variables variables) {
         for (int attempts = 1; ; attempts++) {
             Reply reply = attempt.get();
-            Optional<String> lacking = whatIsLacking(reply, variables);
+            Optional<String> lacking = whatIsLacking(reply, statuses, variables);
             if (lacking.isEmpty()) {
                 return reply;
             }
@@ -34,12 +34,12 @@ public record Polling(SortedMap<String, String> until, int retries, Duration int
         }
     }
 
-    private Optional<String> whatIsLacking(Reply reply, Variables variables) {
+    private Optional<String> whatIsLacking(Reply reply, Statuses statuses, Variables variables) {
         HttpSession.Response response = reply.response();
         if (response == null || reply.outcome() instanceof Completion.Unknown) {
             return Optional.of(reply.summary());
         }
-        if (!(reply.outcome() instanceof Completion.Ok) || reply.isAbsent()) {
+        if (!(reply.outcome() instanceof Completion.Ok) || reply.isAbsentBy(statuses)) {
             return Optional.empty();
         }
         JsonNode body = HttpCall.parsed(response.body());

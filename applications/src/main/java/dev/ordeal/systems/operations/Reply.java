@@ -54,7 +54,9 @@ record Reply(
     /// Tells the log that the outcome of the operation now rests on this reply.
     void decide(ResponseLog log) {
         log.decidedBy(status(), response == null ? 0 : response.retryAfterSeconds(), nextPage);
-        log.failedWith(outcome instanceof Completion.Ok ? ErrorKind.OTHER : errorKind);
+        boolean isRegular =
+                outcome instanceof Completion.Ok || outcome instanceof Completion.Refused;
+        log.failedWith(isRegular ? ErrorKind.OTHER : errorKind);
     }
 
     /// The kind of error if a flow stops here. Among several requests, one without a response shows that the application did not serve it.
@@ -62,8 +64,10 @@ record Reply(
         return errorKind == ErrorKind.OTHER ? ErrorKind.NOT_SERVED : errorKind;
     }
 
-    boolean isAbsent() {
-        return outcome.equals(Completion.saw(null));
+    boolean isAbsentBy(Statuses statuses) {
+        return response != null
+                && outcome instanceof Completion.Ok
+                && statuses.meansAbsent(response);
     }
 
     /// The result, if that is a list.

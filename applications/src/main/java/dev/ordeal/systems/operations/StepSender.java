@@ -79,7 +79,10 @@ record StepSender(
                         pages == null
                                 ? fetch.apply(plain)
                                 : new PageReader(call, pages, services, fetch).read(plain);
-        return List.of(polling == null ? attempt.get() : polling.poll(attempt, variables));
+        return List.of(
+                polling == null
+                        ? attempt.get()
+                        : polling.poll(attempt, call.statuses(), variables));
     }
 
     private List<Reply> sendCopies(Sending original, Outgoing request, Twice.Copy copy) {
@@ -204,7 +207,8 @@ record StepSender(
                                 && hop.request().method().equals(call.method()));
         return mayHaveChanged
                         && !isAboutTheRequest
-                        && (reply.isAbsent() || !(reply.outcome() instanceof Completion.Ok))
+                        && (reply.isAbsentBy(call.statuses())
+                                || !(reply.outcome() instanceof Completion.Ok))
                 ? reply.unknown(reply.summary() + ", after a redirect of the change")
                 : reply;
     }

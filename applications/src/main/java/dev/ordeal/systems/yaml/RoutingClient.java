@@ -129,16 +129,11 @@ final class RoutingClient implements ReportingClient {
                             case Completion.Ok done -> "";
                             case Completion.Refused refused -> "";
                         });
-        if (!code.lookingAt()) {
-            return completion;
-        }
-        if (code.group("sql") != null) {
-            log.failedWith(ErrorKind.ofSqlState(code.group("sql")));
-        } else {
-            int status = Integer.parseInt(code.group("http"));
-            log.received(log.sent(1, 1), status);
-            log.decidedBy(status, 0, "");
-            log.failedWith(ErrorKind.ofStatus(status));
+        if (code.lookingAt()) {
+            log.failedWith(
+                    code.group("sql") == null
+                            ? ErrorKind.ofStatus(Integer.parseInt(code.group("http")))
+                            : ErrorKind.ofSqlState(code.group("sql")));
         }
         return completion;
     }

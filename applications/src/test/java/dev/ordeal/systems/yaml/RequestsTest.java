@@ -360,7 +360,7 @@ final class RequestsTest {
     @Test
     void countedPagesEndAtAnEmptyOneOrBeyondTheEnd() throws Exception {
         String keys = "http: \"GET /?page=1\", pages: {page: page, max: 2}";
-        for (String end : List.of("200 []", "400", "404")) {
+        for (String end : List.of("200 []", "200 null", "400", "404")) {
             assertThat(check(keys, "200 [1]", "200 [2]", end))
                     .isEqualTo(Completion.saw(List.of(1, 2)));
             assertThat(responses.status()).isEqualTo(200);
@@ -426,6 +426,12 @@ final class RequestsTest {
         String running = "200 {\"state\":\"running\",\"id\":0}";
         assertThat(buy(poll, "202", "drop", running, "200 {\"state\":\"done\",\"id\":7}"))
                 .isEqualTo(Completion.saw(Map.of("id", 7)));
+        assertThat(
+                        buy(
+                                "{http: GET /, result: /id, until: {/id: 7}, retry_interval: 1ms}",
+                                "200 {\"id\":null}",
+                                "200 {\"id\":7}"))
+                .isEqualTo(Completion.saw(7));
         assertThat(buy(poll, running, "200 failed")).isInstanceOf(Completion.Refused.class);
         assertUnknown(
                 buy(poll, running, running, running, running),

@@ -15,6 +15,9 @@ public enum ErrorKind {
     /// Another response that is no sign of trouble: an HTTP status below 400, or an SQL error about the data.
     UNEXPECTED_RESPONSE,
 
+    /// A response with `errors` of GraphQL that the description does not list.
+    GRAPHQL_ERROR,
+
     /// HTTP 5xx, any other SQL error, or a step of a flow without a response.
     NOT_SERVED,
 

@@ -9,7 +9,10 @@ import dev.ordeal.checker.declared.NoErrors;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RecordedLogs;
+import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,11 +31,30 @@ public final class ErrorWarnings {
     /// The logs are searched around so many operations with the same status.
     private static final int MAX_SEARCHED = 3;
 
-    private ErrorWarnings() {}
+    private final History history;
+    private final RecordedLogs logs;
+    private final boolean takesChecks;
+    private final List<HttpOutcome> all;
+
+    /// @param takesChecks whether the workload is one that checks without code apply to
+    ErrorWarnings(History history, RecordedLogs logs, boolean takesChecks) {
+        this.history = history;
+        this.logs = logs;
+        this.takesChecks = takesChecks;
+        this.all = HttpOutcomes.in(history);
+    }
+
+    /// The warnings of a recorded run.
+    public static ErrorWarnings of(RunDirectory directory, History history) {
+        RunFacts facts = directory.facts();
+        return new ErrorWarnings(
+                history,
+                new RecordedLogs(directory, facts.originNanos()),
+                facts.workload().equals("operations"));
+    }
 
     /// The warning for each status, such as `HTTP 500`.
-    public static Map<String, String> of(History history, RecordedLogs logs) {
-        List<HttpOutcome> all = HttpOutcomes.in(history);
+    public Map<String, String> byStatus() {
         Map<String, String> warnings = new TreeMap<>();
         all.stream()
                 .filter(each ->
@@ -41,15 +63,13 @@ public final class ErrorWarnings {
                 .collect(Collectors.groupingBy(HttpOutcome::statusText))
                 .forEach((status, errors) ->
                         warnings.put(
-                                status,
-                                Secrets.KNOWN.masked(
-                                        Printable.line(sentence(errors, all, history, logs)))));
+                                status, Secrets.KNOWN.masked(Printable.line(sentence(errors)))));
         return warnings;
     }
 
     /// The same judgement, with the warnings in the finding on whether the run tested anything.
-    public static Judgement addTo(Judgement judgement, History history, RecordedLogs logs) {
-        List<String> warnings = List.copyOf(of(history, logs).values());
+    public Judgement addTo(Judgement judgement) {
+        Collection<String> warnings = byStatus().values();
         return new Judgement(
                 judgement.findings().stream()
                         .map(finding ->
@@ -79,8 +99,7 @@ public final class ErrorWarnings {
         return outcome.status() == 401 || outcome.status() == 403;
     }
 
-    private static String sentence(
-            List<HttpOutcome> errors, List<HttpOutcome> all, History history, RecordedLogs logs) {
+    private String sentence(List<HttpOutcome> errors) {
         HttpOutcome first = errors.getFirst();
         long calm = errors.stream().filter(each -> each.period() == Period.WITHOUT_FAULT).count();
         String names =
@@ -112,16 +131,11 @@ public final class ErrorWarnings {
                                         + Descriptions.cut(Descriptions.firstLine(text), MAX_LENGTH)
                                         + "\"")
                         .orElse(", in one copy of a request that was sent twice");
-        return "%s (%s)%s%s. %s"
-                .formatted(
-                        howMany,
-                        names,
-                        error,
-                        logged(errors, history, logs),
-                        advice(first, calm > 0));
+        return "%s (%s)%s%s%s"
+                .formatted(howMany, names, error, logged(errors), advice(first, calm > 0));
     }
 
-    private static String logged(List<HttpOutcome> errors, History history, RecordedLogs logs) {
+    private String logged(List<HttpOutcome> errors) {
         for (HttpOutcome error : errors.subList(0, Math.min(errors.size(), MAX_SEARCHED))) {
             long endedNanos = history.endedNanos(error.operation());
             List<RecordedLogs.Line> lines =
@@ -135,16 +149,21 @@ public final class ErrorWarnings {
         return "";
     }
 
-    private static String advice(HttpOutcome error, boolean wasWithoutFault) {
-        String violation =
-                "To make this a violation, add  no errors: {no_errors: %s}  under checks"
-                        .formatted(error.status() == 0 ? NoErrors.NO_RESPONSE : error.status());
+    /// Sentences that each begin with the end of the one before.
+    private String advice(HttpOutcome error, boolean wasWithoutFault) {
+        String advice = "";
         if (isAboutSession(error)) {
-            return "A client may have lost its session. If it should log in again then, add  expired: [%s]  under http%s"
-                    .formatted(error.status(), wasWithoutFault ? ". " + violation : "");
+            advice =
+                    ". A client may have lost its session: if it should log in again then, add  expired: [%s]  under http"
+                            .formatted(error.status());
+        } else if (error.status() > 0 && error.status() < 500) {
+            advice = ". If that is a regular answer, list it under ok or refused";
         }
-        return error.status() == 0 || error.status() >= 500
-                ? violation
-                : "If that is a regular answer, list it under ok or refused. " + violation;
+        return takesChecks && wasWithoutFault
+                ? advice
+                        + ". To make this a violation, add  no errors: {no_errors: %s}  under checks"
+                                .formatted(
+                                        error.status() == 0 ? NoErrors.NO_RESPONSE : error.status())
+                : advice;
     }
 }

@@ -77,7 +77,8 @@ final class StatusCountsTest {
     }
 
     private Map<String, String> warnings(History history) {
-        return ErrorWarnings.of(history, new RecordedLogs(new RunDirectory(directory), 0));
+        return new ErrorWarnings(history, new RecordedLogs(new RunDirectory(directory), 0), true)
+                .byStatus();
     }
 
     private static String verdict(History history, String... statuses) {

@@ -11,7 +11,6 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.results.record.EncryptedLinks;
 import dev.ordeal.results.record.RecordDigests;
-import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.report.ErrorWarnings;
 import dev.ordeal.virtual.world.SyscallCounter;
@@ -161,7 +160,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                                 directory.expected(),
                                 RunInputs.takeUsedFiles(directory),
                                 EncryptedLinks.notes(directory),
-                                ErrorWarnings.of(history, new RecordedLogs(directory, 0)))
+                                ErrorWarnings.of(directory, history).byStatus())
                         : Outcome.Trace.NONE;
         return new Outcome(
                 record,

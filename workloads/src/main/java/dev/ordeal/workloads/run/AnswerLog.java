@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run;
 
+import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.HashMap;
@@ -45,6 +46,13 @@ final class AnswerLog {
     /// Lets a key owe no answer.
     void forget(String key) {
         failures.keySet().removeIf(target -> key.equals(target.key));
+    }
+
+    /// Whether some operation has last got an error of GraphQL.
+    boolean hasGraphQlError() {
+        return failures.values().stream()
+                .anyMatch(failure ->
+                        failure.result.responses().errorKind() == ErrorKind.GRAPHQL_ERROR);
     }
 
     /// For each kind that worked before this time and not since, the target of its last failure, unless that was a rejection.

@@ -22,7 +22,7 @@ record CallResult(Completion completion, Responses responses) {
     /// out", has usually got one.
     boolean isUnserved() {
         return switch (Objects.requireNonNullElse(responses.errorKind(), ErrorKind.OTHER)) {
-            case REFUSED_HALFWAY, REJECTED, UNEXPECTED_RESPONSE -> false;
+            case REFUSED_HALFWAY, REJECTED, UNEXPECTED_RESPONSE, GRAPHQL_ERROR -> false;
             case NOT_SERVED -> true;
             case OTHER -> completion instanceof Completion.Unknown;
         };

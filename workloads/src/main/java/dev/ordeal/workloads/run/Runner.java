@@ -388,6 +388,8 @@ public final class Runner {
     private CompletableFuture<Void> answer() {
         return until(startPatience(), () -> !cluster.tellsLeaders() || leaders.last().isPresent())
                 .thenCompose(led -> demand(startPatience(), 0))
+                // A server that sends only GraphQL errors has started, and gets a verdict.
+                .thenApply(answered -> answered || clients.answers.hasGraphQlError())
                 .thenAccept(answered ->
                         requireAnswer(
                                 answered || cluster.breach().isDone(),

@@ -18,7 +18,6 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.results.record.Folders;
-import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
@@ -104,10 +103,8 @@ public record JudgedRun(
             RunDirectory directory, RunRecord run, Judge judge, Bounds bounds) {
         RunFacts facts = directory.facts();
         Judgement judgement =
-                ErrorWarnings.addTo(
-                        withTheBug(facts, judge.judge(run, bounds)),
-                        run.history(),
-                        new RecordedLogs(directory, facts.originNanos()));
+                ErrorWarnings.of(directory, run.history())
+                        .addTo(withTheBug(facts, judge.judge(run, bounds)));
         boolean simulated = facts.cluster().equals(ClusterKind.SIM.toString());
         return run.nodes().isEmpty() || simulated
                 ? new NodeLogs(directory, facts.originNanos(), run.history()).explain(judgement)

@@ -82,6 +82,20 @@ final class HttpApiIT {
     }
 
     @Test
+    void aServerThatSendsOnlyErrorsOfGraphQlIsUndecided() throws IOException {
+        DescribedService service = new DescribedService(directory);
+        service.write(
+                "uploads.py",
+                """
+                services: {app: {start: [python3, -S, uploads.py, none], ports: {client: 8000}}}
+                operations: {buy: {http: POST /graphql, graphql: {query: "mutation { buy }"}}}
+                """);
+
+        assertThat(service.ordeal(2, RUN + " --start-timeout 5s"))
+                .containsSubsequence("the run proves nothing", "not logged in");
+    }
+
+    @Test
     void aSearchWarnsOnceAndCountsTheStatusesOfAllTries() throws IOException {
         String printed =
                 service("raises", PAGES, "")

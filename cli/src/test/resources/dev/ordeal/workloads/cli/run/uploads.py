@@ -12,6 +12,8 @@ lists_sent: list[float] = []
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"]))
+        if self.path == "/graphql":
+            return self.reply(200, {"errors": [{"message": "not logged in"}]})
         form = email.message_from_bytes(f"Content-Type: {self.headers['Content-Type']}\r\n\r\n".encode() + body)
         name = form.get_payload(0).get_filename()
         if bug == "raises" and name.endswith("3.txt"):
