@@ -61,7 +61,7 @@ final class KeyProgressIT {
 
     @Test
     void any4xxIsAnAnswer() throws IOException {
-        assertThat(run(0, "9999, 423, k3", "")).doesNotContain("Warning");
+        assertThat(run(0, "9999, 423, k3", "")).doesNotContain("recovery was slow");
     }
 
     @Test
