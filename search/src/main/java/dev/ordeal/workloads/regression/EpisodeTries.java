@@ -59,6 +59,10 @@ final class EpisodeTries implements RetestPlans {
     private final Deque<Episode> open = new ArrayDeque<>();
     private final Set<Trigger> triggers = new LinkedHashSet<>();
     private LongFaults longFaults = new LongFaults(List.of(), null);
+
+    /// The variant that is most like the finding. Each try ends with it, because a later fault may cure the damage of an earlier one.
+    private Episode closest;
+
     private boolean isCallGone;
     private volatile boolean awaitsEvents = true;
     private int learned;
@@ -72,6 +76,7 @@ final class EpisodeTries implements RetestPlans {
         this.seed = seed;
         this.maxTries = maxTries;
         finding = stored.plan().episodes().getFirst().withPurpose(PURPOSE);
+        closest = finding;
     }
 
     @Override
@@ -166,7 +171,8 @@ final class EpisodeTries implements RetestPlans {
             }
             open.addAll(moved);
         }
-        List<Episode> first = new ArrayList<>(List.of(originals.getFirst()));
+        closest = originals.getFirst();
+        List<Episode> first = new ArrayList<>(List.of(closest));
         if (finding.disruption() != null) {
             if (!triggers.isEmpty()) {
                 first.add(
@@ -237,7 +243,9 @@ final class EpisodeTries implements RetestPlans {
         if (ended.isEmpty()) {
             finished += planned.size(); // Another try would fail in the same way.
         } else {
-            open.addAll(planned.subList(ended.size(), planned.size()));
+            open.addAll(
+                    planned.subList(
+                            Math.min(ended.size(), planned.size() - 1), planned.size() - 1));
         }
     }
 
@@ -247,10 +255,14 @@ final class EpisodeTries implements RetestPlans {
         long wanted = tries.isEmpty() ? 1 : Math.ceilDiv(open.size(), 2 * EPISODES_PER_TRY);
         int limit = tries.isEmpty() && allowed > 1 ? EPISODES_PER_TRY : Integer.MAX_VALUE;
         for (long left = Math.min(wanted, allowed); left > 0 && !open.isEmpty(); left--) {
-            tries.add(
-                    Stream.generate(open::removeFirst)
-                            .limit(Math.min(limit, Math.ceilDiv(open.size(), left)))
-                            .toList());
+            List<Episode> episodes = new ArrayList<>();
+            for (long count = Math.min(limit, Math.ceilDiv(open.size(), left));
+                    count > 0;
+                    count--) {
+                episodes.add(open.removeFirst());
+            }
+            episodes.add(closest);
+            tries.add(episodes);
         }
     }
 
