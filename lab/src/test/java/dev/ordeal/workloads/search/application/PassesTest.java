@@ -174,6 +174,26 @@ final class PassesTest {
     }
 
     @Test
+    void theRestartsOfAServiceThatHasEndedATryComeFewAtATime() throws IOException {
+        Passes passes = passes(Share.ALL);
+        List<Turn> turns = planFirstPass(passes);
+        Turn restarts = turns.get(1);
+        int first =
+                (int)
+                        restarts.experiments().stream()
+                                .takeWhile(experiment -> !experiment.point().service().equals("db"))
+                                .count();
+        EpisodeResults broken =
+                new EpisodeResults(first + 1, reaching(first).reached(), "it did not recover");
+
+        passes.learn(restarts, broken, true, false);
+
+        assertThat(planFirstPass(passes))
+                .hasSizeGreaterThan(1)
+                .allMatch(turn -> turn.experiments().size() <= 3);
+    }
+
+    @Test
     void shardsSplitTheFirstPass() throws IOException {
         List<String> together = new ArrayList<>();
         for (int shard = 0; shard < 4; shard++) {

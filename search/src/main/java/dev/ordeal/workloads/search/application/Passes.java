@@ -9,6 +9,7 @@ import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,8 +26,9 @@ public final class Passes {
     private static final int MAX_MISSES = 2;
 
     /// The episodes of a try may cost this many times its start.
-    private static final long STARTS_PER_TRY = 6;
+    private static final long STARTS_PER_TRY = 8;
 
+    private static final int MIN_RISKY_RESTARTS = 3;
     private static final int MIN_EPISODES = 12;
     private static final int MAX_EPISODES = 100;
 
@@ -67,6 +69,9 @@ public final class Passes {
     private final Share share;
     private final Set<Site> sites = new HashSet<>();
     private final Map<Experiment, Counts> all = new LinkedHashMap<>();
+
+    /// By service, how often the system has not recovered from its restart.
+    private final Map<String, Integer> endedTries = new HashMap<>();
 
     /// The one that has waited longest for a try comes first.
     private final List<Group> groups =
@@ -135,38 +140,80 @@ public final class Passes {
         boolean isOfFirstPass = hasUnplannedFirstPass();
         List<Experiment> queue = new ArrayList<>(all.keySet());
         queue.removeIf(experiment -> isOfFirstPass && !awaitsFirstPass(experiment));
-        Optional<Group> group =
-                groups.stream()
-                        .filter(next ->
-                                queue.stream().anyMatch(experiment -> group(experiment) == next))
-                        .findFirst();
-        if (group.isEmpty()) {
+        if (queue.isEmpty()) {
             return Optional.empty();
         }
-        groups.remove(group.get());
-        groups.add(group.get());
-        // The few second attempts are not worth a start for each group.
-        if (!isOfFirstPass
-                || queue.stream().anyMatch(experiment -> counts(experiment).missed == 0)) {
-            queue.removeIf(experiment -> group(experiment) != group.get());
+        // What is left of the first pass is not worth a start for each group.
+        if (!isOfFirstPass || !queue.stream().allMatch(this::isLeftOver)) {
+            Group group =
+                    nextGroup(
+                            queue.stream()
+                                    .filter(experiment -> !isOfFirstPass || !isLeftOver(experiment))
+                                    .toList());
+            queue.removeIf(experiment -> group(experiment) != group);
+            if (isOfFirstPass && cost(queue) > STARTS_PER_TRY / 2 * profile.costs().ofStart()) {
+                queue.removeIf(this::isLeftOver);
+            }
         }
         Collections.shuffle(queue, rng.random());
         queue.sort(
                 Comparator.comparingInt(this::round)
                         .thenComparing(experiment -> share.earlier().containsKey(experiment.id()))
                         .thenComparing(experiment -> counts(experiment).rank));
+        queue.removeAll(
+                queue.stream().filter(this::mayEndTry).skip(restartsPerEndedTry()).toList());
         List<Experiment> taken = new ArrayList<>(queue.subList(0, affordable(queue)));
         taken.forEach(experiment -> counts(experiment).planned++);
-        // A caller that cannot reconnect to its database would be cured by its own restart. Broken
-        // connections often crash a program.
         taken.sort(
-                Comparator.comparing(Experiment::group)
-                        .thenComparing(experiment ->
-                                experiment.column().restarts()
-                                        && profile.holdsData(experiment.point().service()))
-                        .thenComparing(
-                                experiment -> experiment.column() == GridFault.BROKEN_CONNECTIONS));
+                Comparator.comparing(this::mayEndTry)
+                        .thenComparing(Experiment::group)
+                        .thenComparingInt(this::placeInTry));
         return Optional.of(new Turn(taken, isOfFirstPass));
+    }
+
+    private boolean isLeftOver(Experiment experiment) {
+        return counts(experiment).rank == Rank.THIRD || counts(experiment).missed > 0;
+    }
+
+    private Group nextGroup(List<Experiment> waiting) {
+        Group next =
+                waiting.stream()
+                        .map(this::group)
+                        .min(Comparator.comparingInt(groups::indexOf))
+                        .orElseThrow();
+        groups.remove(next);
+        groups.add(next);
+        return next;
+    }
+
+    private boolean mayEndTry(Experiment experiment) {
+        return experiment.column().restarts()
+                && endedTries.containsKey(experiment.point().service());
+    }
+
+    /// A try gets only as many of those restarts as it is likely to survive. Otherwise they would wait for each other, generation after
+    /// generation.
+    private long restartsPerEndedTry() {
+        long finished =
+                all.keySet().stream()
+                        .filter(this::mayEndTry)
+                        .mapToLong(experiment -> counts(experiment).finished)
+                        .sum();
+        return Math.max(
+                MIN_RISKY_RESTARTS,
+                finished
+                        / Math.max(
+                                1, endedTries.values().stream().mapToInt(Integer::intValue).sum()));
+    }
+
+    /// Servers restart after their callers, because a caller that cannot reconnect would be cured by its own restart. Those with files
+    /// have most to lose, and come before the others. Broken connections often crash a program.
+    private int placeInTry(Experiment experiment) {
+        String service = experiment.point().service();
+        if (experiment.column().restarts() && profile.holdsData(service)) {
+            return profile.hasFiles(service) ? 1 : 2;
+        }
+        return experiment.column() == GridFault.BROKEN_CONNECTIONS ? 1 : 0;
     }
 
     /// A shard has too few overlaps to pay for a start of their own.
@@ -189,8 +236,7 @@ public final class Passes {
     /// How many of the first fit into a try. A small rest is no reason for another start.
     private int affordable(List<Experiment> queue) {
         long budget = STARTS_PER_TRY * profile.costs().ofStart();
-        boolean hasSmallRest =
-                queue.stream().mapToLong(this::cost).sum() <= budget + profile.costs().ofStart();
+        boolean hasSmallRest = cost(queue) <= budget + profile.costs().ofStart();
         int count = 0;
         for (long spent = 0;
                 count < Math.min(queue.size(), MAX_EPISODES)
@@ -199,6 +245,10 @@ public final class Passes {
             spent += cost(queue.get(count));
         }
         return count;
+    }
+
+    private long cost(List<Experiment> experiments) {
+        return experiments.stream().mapToLong(this::cost).sum();
     }
 
     private long cost(Experiment experiment) {
@@ -218,6 +268,12 @@ public final class Passes {
     ///
     /// @param hasVerdict whether the try is valid or violated
     public void learn(Turn turn, EpisodeResults results, boolean hasVerdict, boolean isViolated) {
+        if (!results.earlyEnd().isEmpty()) {
+            Experiment last = turn.experiments.get(results.begun() - 1);
+            if (last.column().restarts()) {
+                endedTries.merge(last.point().service(), 1, Integer::sum);
+            }
+        }
         for (int number = 0; number < turn.experiments.size(); number++) {
             Counts counts = counts(turn.experiments.get(number));
             counts.planned--;
