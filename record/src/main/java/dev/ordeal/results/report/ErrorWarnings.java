@@ -8,6 +8,7 @@ import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.declared.NoErrors;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.history.Responses;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
@@ -156,7 +157,7 @@ public final class ErrorWarnings {
             advice =
                     ". A client may have lost its session: if it should log in again then, add  expired: [%s]  under http"
                             .formatted(error.status());
-        } else if (error.status() > 0 && error.status() < 500) {
+        } else if (error.status() > 0 && error.status() < 500 && error.step() != Responses.LOGIN) {
             advice = ". If that is a regular answer, list it under ok or refused";
         }
         return takesChecks && wasWithoutFault
