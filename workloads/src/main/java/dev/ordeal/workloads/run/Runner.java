@@ -358,8 +358,21 @@ public final class Runner {
             return until(startPatience(), templates::advanceFirst)
                     .thenAccept(opened -> requireAnswer(opened, "the first command"));
         }
+        if (plan.episodes().isEmpty()) {
+            return openKeys(1, spec.keys());
+        }
+        // Episodes need a healthy beginning, and concurrent log-ins are a race of their own.
+        CompletableFuture<Void> earlier = completedFuture(null);
+        for (int number = 1; number <= spec.keys(); number++) {
+            int key = number;
+            earlier = earlier.thenCompose(opened -> openKeys(key, key));
+        }
+        return earlier;
+    }
+
+    private CompletableFuture<Void> openKeys(int first, int last) {
         UntilAnswered openings = new UntilAnswered(workload, clients);
-        for (int key = 1; key <= spec.keys(); key++) {
+        for (int key = first; key <= last; key++) {
             int client = key - 1;
             workload.openings(workload.key(key)).forEach(it -> openings.add(it, client));
         }

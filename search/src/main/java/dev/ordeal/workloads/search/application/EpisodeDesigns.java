@@ -153,7 +153,12 @@ public final class EpisodeDesigns {
                                 isOverlap && !point.isLate()))
                 .withDuring(
                         needsSecond
-                                ? List.of(request(1, second, key, isOverlap ? 0 : lateIn(duration)))
+                                ? List.of(
+                                        request(
+                                                point.needsNewClient() ? nextNewClient++ : 1,
+                                                second,
+                                                key,
+                                                isOverlap ? 0 : lateIn(duration)))
                                 : List.of());
     }
 
@@ -245,7 +250,8 @@ public final class EpisodeDesigns {
         boolean isIdle = !experiment.point().site().hasEvent();
         return switch (experiment.column()) {
             // It ends earlier, unless the second request waits for a lock, or has late work to do.
-            case OVERLAP -> 6 * operationNanos + quietNanos();
+            // That request may have to log in first.
+            case OVERLAP -> 12 * operationNanos + quietNanos();
             case SPLIT_WRITES, SMALL_BUFFERS, BROKEN_CONNECTIONS ->
                     SPREAD_REQUESTS * (operationNanos + quietNanos()) + SECOND;
             case FORGOTTEN_CONNECTIONS -> MILLI;

@@ -367,7 +367,7 @@ final class ProfileReader {
                         / seconds;
         long perOperation =
                 Math.max(calls.inLoad() / 10, calls.inLoad() - idle * seconds)
-                        / Math.max(1, requests.size() + 2L * kinds.size());
+                        / Math.max(1, requests.size());
         return new Profile.Costs(
                 calls.inStart(), calls.inStart() / services.nodes().size(), perOperation, idle);
     }

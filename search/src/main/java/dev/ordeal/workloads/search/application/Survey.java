@@ -25,7 +25,7 @@ public final class Survey {
 
     static final String NEW_CLIENT = "survey of a log-in";
     static final String IDLE = "survey of idle time";
-    private static final String AT_ONCE = "two requests at once";
+
     private static final String LATE_WORK = "survey of late work";
 
     /// So many clients also carry out the reads of the end. The others have not logged in when their episode begins.
@@ -53,14 +53,6 @@ public final class Survey {
         }
         episodes.add(single(workload, NEW_CLIENT, known, REGULAR_CLIENTS, 0));
         episodes.add(single(workload, NEW_CLIENT, known, REGULAR_CLIENTS + 1, 0));
-        for (String kind : kinds) {
-            episodes.add(
-                    Episode.of(AT_ONCE, known)
-                            .withDuring(
-                                    List.of(
-                                            new Request(0, workload.ofKind(kind, known, "1")),
-                                            new Request(1, workload.ofKind(kind, known, "2")))));
-        }
         episodes.add(Episode.of(LATE_WORK, known).withReads(IDLE_NANOS, List.of()));
         episodes.add(Episode.of(IDLE, known).withReads(IDLE_NANOS, List.of()));
         return withEpisodes(base, FreshKeys.withFreshValues(episodes));
