@@ -219,10 +219,12 @@ public final class Exploration {
 
     private void triageAndRecord(TryResult result, Duration time) throws InterruptedException {
         List<Discovery> discoveries = new ArrayList<>();
+        long beganNanos = System.nanoTime();
         Observation seen =
                 result.bugs().isEmpty()
                         ? result.observation()
                         : triageBugs(violatedPlan(result), result, time, discoveries);
+        firstPass.skip(System.nanoTime() - beganNanos);
         record(result, seen, discoveries);
     }
 

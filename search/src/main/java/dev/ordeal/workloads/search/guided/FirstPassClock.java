@@ -16,6 +16,11 @@ final class FirstPassClock {
         }
     }
 
+    /// Leaves out a time in which no try ran.
+    void skip(long nanos) {
+        startedNanos += nanos;
+    }
+
     /// 0 until an episode has ended.
     long secondsLeft(Passes passes) {
         long done = cost(passes, FirstPassClock::isOver) - earlierCost;
