@@ -46,7 +46,8 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
                                     .formatted(
                                             progress.tries(),
                                             progress.tries() == 1 ? "try" : "tries",
-                                            SearchText.hours(progress.virtualTime().toNanos()),
+                                            SearchText.virtualTime(
+                                                    progress.virtualTime().toNanos()),
                                             progress.behaviours(),
                                             progress.sinceNew().toSeconds()));
         }

@@ -24,7 +24,7 @@ final class SearchText {
 
     private SearchText() {}
 
-    static String hours(long nanos) {
+    static String virtualTime(long nanos) {
         double seconds = nanos / 1e9;
         if (seconds >= 3_600) {
             return String.format(Locale.ROOT, "%.1f virtual hours", seconds / 3_600);
@@ -38,7 +38,7 @@ final class SearchText {
         out.printf(
                 "Tries: %s in %s: %s valid, %s violated, %s undecided, %s failed%n",
                 summary.tries(),
-                hours(summary.virtualNanos()),
+                virtualTime(summary.virtualNanos()),
                 summary.count(ExitCode.VALID),
                 summary.count(ExitCode.VIOLATED),
                 summary.count(ExitCode.UNDECIDED),
