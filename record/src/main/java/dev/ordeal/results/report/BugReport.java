@@ -80,6 +80,15 @@ final class BugReport {
                 paragraphs.add("And " + table.more() + " more.");
             }
         }
+        SerialColumns.allOf(run.judgement()).stream()
+                .limit(1)
+                .forEach(columns -> {
+                    paragraphs.add(text(columns.caption()));
+                    paragraphs.add(
+                            Markdown.table(
+                                    columns.heads(),
+                                    columns.rows().stream().map(BugReport::masked).toList()));
+                });
         List<String> reads =
                 run.calls().stream()
                         .filter(call -> run.isFromClient(call) && call.is(RecordedExchange::isRead))

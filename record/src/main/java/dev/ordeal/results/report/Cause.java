@@ -4,6 +4,7 @@ import static dev.ordeal.results.report.Descriptions.at;
 import static dev.ordeal.results.report.Descriptions.plural;
 
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.RunFacts;
@@ -45,7 +46,8 @@ record Cause(
                                 strike.skipped() == null && strike.fromNanos() <= violation.atNanos)
                         .toList();
         boolean isMinimal = run.triage().minimal();
-        boolean isNarrowed = damage.isComplete() && !isMinimal;
+        boolean isNarrowed =
+                (damage.isComplete() || (isSerial(run) && !damage.isEmpty())) && !isMinimal;
         List<Timeline.Strike> candidates =
                 isNarrowed
                         ? strikes.stream().filter(strike -> damage.distanceTo(strike) == 0).toList()
@@ -75,9 +77,14 @@ record Cause(
                 logs(run));
     }
 
+    private static boolean isSerial(ReportedRun run) {
+        return run.judgement().violated().getFirst().check().equals(SerialCheck.NAME);
+    }
+
     private static String basis(ReportedRun run) {
+        // The serial check makes its own experiments.
         String untested =
-                run.isApplication()
+                (run.isApplication() && !isSerial(run))
                         ? "No cause was tested. What follows is only what the record shows."
                         : "";
         return run.proof().map(Proof::basis).orElse(untested);

@@ -6,6 +6,8 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.serial.SerialCheck;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -91,6 +93,10 @@ public final class Descriptions {
     /// `write k1 = v7`, `read k1 → v7`, `cas k1: v7 → v9`.
     static String what(Operation operation) {
         StringBuilder text = new StringBuilder(operation.f());
+        if (operation.argument() instanceof Map<?, ?> fields
+                && fields.containsKey(SerialCheck.ONLY_STEP)) {
+            text.append('#').append(fields.get(SerialCheck.ONLY_STEP));
+        }
         if (operation.key() != null) {
             text.append(' ').append(value(operation.key()));
         }
@@ -108,8 +114,18 @@ public final class Descriptions {
         return "#" + operation.index() + " (" + what(operation) + ")";
     }
 
+    /// The serial check tells its clients in the argument how to send a request.
+    private static @Nullable Object withoutMarks(@Nullable Object argument) {
+        if (!(argument instanceof Map<?, ?> fields)) {
+            return argument;
+        }
+        Map<Object, Object> own = new LinkedHashMap<>(fields);
+        List.of(SerialCheck.ONLY_STEP, SerialCheck.FLOW, SerialCheck.AS_USER).forEach(own::remove);
+        return own;
+    }
+
     private static String argument(Operation operation) {
-        Object argument = operation.argument();
+        Object argument = withoutMarks(operation.argument());
         return switch (operation.f()) {
             case "cas" ->
                     argument instanceof List<?> pair && pair.size() == 2

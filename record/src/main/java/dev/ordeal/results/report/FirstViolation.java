@@ -30,10 +30,16 @@ final class FirstViolation {
 
     /// @param judgement a violated one
     FirstViolation(ReportedRun run, Judgement judgement) {
+        // The checks of an application all read at the end, so their times say nothing, and the
+        // headline decides.
         findings =
-                judgement.violated().stream()
-                        .sorted(Comparator.comparingLong(finding -> run.visible(first(finding))))
-                        .toList();
+                run.isApplication()
+                        ? judgement.violated()
+                        : judgement.violated().stream()
+                                .sorted(
+                                        Comparator.comparingLong(
+                                                finding -> run.visible(first(finding))))
+                                .toList();
         long moment = run.visible(first(findings.getFirst()));
         atNanos = moment;
         // Several checks may see the same step.

@@ -94,6 +94,11 @@ public final class Story {
             lines.add(line(violation.atNanos, "what the nodes had written to their logs:"));
             logged.forEach(line -> lines.add(INDENT + line.node() + ": " + line.what()));
         }
+        run.proof()
+                .ifPresent(proof -> {
+                    proof.claim().ifPresent(lines::add);
+                    lines.add(proof.basis());
+                });
         violation.findings.forEach(it -> lines.add("VIOLATED: " + it.verdict().sentence()));
         return lines.stream().map(Printable::line).toList();
     }
