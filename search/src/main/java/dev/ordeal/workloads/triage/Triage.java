@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.TestedCause;
 import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
@@ -15,6 +16,7 @@ import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
+import dev.ordeal.workloads.search.cause.CauseExperiments;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import java.nio.file.Path;
@@ -70,6 +72,7 @@ public final class Triage {
 
     private final Path results;
     private final Cancellation interrupt;
+    private final long startedNanos = System.nanoTime();
     private int maxRuns;
     private Duration shrinkingTime = Duration.ZERO;
     private Duration explainingTime = Duration.ZERO;
@@ -91,7 +94,7 @@ public final class Triage {
         return this;
     }
 
-    /// Spends up to this time on finding when the violation became inevitable.
+    /// Spends up to this time on finding when the violation became inevitable, or on testing its cause.
     public Triage explaining(Duration cap) {
         explainingTime = cap;
         return this;
@@ -155,6 +158,7 @@ public final class Triage {
                                 Descriptions.many(shrunk.strikes(), "strike"),
                                 Descriptions.many(shrunk.operations(), "operation")));
         Optional<Inevitability> moment = explain(shrunk);
+        Optional<TestedCause> cause = testCause(shrunk);
         TriageNotes notes =
                 new TriageNotes(
                         shrunk.end() == Shrunk.End.MINIMAL,
@@ -166,6 +170,7 @@ public final class Triage {
                         run -> {
                             notes.write(run);
                             moment.ifPresent(found -> found.write(run));
+                            cause.ifPresent(tested -> tested.write(run));
                         })
                 .map(found -> identify(found, knowledge));
     }
@@ -324,6 +329,24 @@ public final class Triage {
                 : new Branching(shrunk, interrupt.orAfter(explainingTime)).find();
     }
 
+    /// The experiments also get the time that shrinking has left over.
+    private Optional<TestedCause> testCause(Shrunk shrunk) {
+        Duration left =
+                shrinkingTime.plus(explainingTime).minusNanos(System.nanoTime() - startedNanos);
+        Scenario plan = shrunk.scenario();
+        if (!CauseExperiments.applyTo(plan) || !left.isPositive() || interrupt.isCancelled()) {
+            return Optional.empty();
+        }
+        listener.note("testing the cause: repeating its episode with one thing changed");
+        BugId bug = shrunk.violation().bug();
+        return CauseExperiments.run(
+                plan,
+                shrunk.outcome().history(),
+                bug.check(),
+                bug::isIn,
+                Executor.of(plan, interrupt.orAfter(left)));
+    }
+
     /// The moment of a plan with episodes is that of their fault, which needs no runs to find.
     private static boolean canBranch(Shrunk shrunk) {
         return shrunk.scenario().timing() != null && shrunk.scenario().plan().episodes().isEmpty();
@@ -337,6 +360,16 @@ public final class Triage {
                 ? "the search was interrupted"
                 : "its first runs took more than %s s, which is a third of --shrink"
                         .formatted(explainingTime.toSeconds());
+    }
+
+    /// Tests the cause of a shrunk plan for the time of [#explaining], and records it; empty if that run does not show the bug.
+    public Optional<Confirmed> testCauseAndConfirm(Shrunk shrunk) {
+        Optional<TestedCause> cause = testCause(shrunk);
+        return confirm(
+                shrunk.scenario(),
+                shrunk.violation().bug(),
+                "shrunk-",
+                run -> cause.ifPresent(tested -> tested.write(run)));
     }
 
     /// Only records a shrunk plan; empty if that run does not show the bug.

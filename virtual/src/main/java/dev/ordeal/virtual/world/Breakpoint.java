@@ -44,19 +44,11 @@ public final class Breakpoint {
                     && Event.isOfDisk(event.kind())
                     && --diskCallsLeft <= 0;
         }
-        if (!(matches(event.kind()) || matches(event.decoded()) || matches(event.group()))
-                || !counts.test(event)
-                || --left > 0) {
+        if (!event.isNamed(kind) || !counts.test(event) || --left > 0) {
             return false;
         }
         followed = diskCallsLeft > 0 ? event.machine() : null;
         return followed == null;
-    }
-
-    private boolean matches(String other) {
-        return kind.endsWith(" *")
-                ? other.regionMatches(0, kind, 0, kind.length() - 1)
-                : other.equals(kind);
     }
 
     void hit(StoppedCall call) {

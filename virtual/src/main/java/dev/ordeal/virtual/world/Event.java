@@ -51,6 +51,17 @@ public record Event(
         return decoded.isEmpty() ? group : decoded;
     }
 
+    /// Whether one of its kinds is this name. A name that ends with ` *` stands for all that begin alike.
+    public boolean isNamed(String name) {
+        return matches(name, kind) || matches(name, decoded) || matches(name, group);
+    }
+
+    private static boolean matches(String name, String kind) {
+        return name.endsWith(" *")
+                ? kind.regionMatches(0, name, 0, name.length() - 1)
+                : kind.equals(name);
+    }
+
     public static boolean isOfDisk(String kind) {
         return !isMessage(kind) && !kind.startsWith(LOG + " ");
     }

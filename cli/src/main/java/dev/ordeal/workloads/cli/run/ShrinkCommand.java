@@ -140,9 +140,11 @@ public final class ShrinkCommand extends OrdealCommand {
         Scenario scenario = inJvm ? given : given.on(ClusterKind.SIM);
 
         BestPlan best = new BestPlan(results.folder(), out());
+        Duration limit = Objects.requireNonNullElse(within, inJvm ? WITH_PROGRAMS : SIMULATED);
+        long startedNanos = System.nanoTime();
         Optional<Shrunk> shrunk;
         try {
-            shrunk = shrink(scenario, inJvm ? WITH_PROGRAMS : SIMULATED, best);
+            shrunk = shrink(scenario, limit, best);
         } catch (CancellationException e) {
             out().println(
                             "stopped before the whole plan was repeated, so nothing was shrunk: give it more time with --within");
@@ -150,7 +152,13 @@ public final class ShrinkCommand extends OrdealCommand {
         }
         if (shrunk.isPresent()) {
             best.keep(shrunk.get().scenario());
-            int exitCode = report(scenario, shrunk.get());
+            int exitCode =
+                    report(
+                            scenario,
+                            shrunk.get(),
+                            shrunk.get().end() == Shrunk.End.STOPPED
+                                    ? Duration.ZERO
+                                    : limit.minusNanos(System.nanoTime() - startedNanos));
             best.delete();
             return exitCode;
         }
@@ -198,7 +206,7 @@ public final class ShrinkCommand extends OrdealCommand {
                 () -> Draw.of(chosen, Objects.requireNonNull(seed), time, bug).scenario());
     }
 
-    private Optional<Shrunk> shrink(Scenario scenario, Duration defaultTime, BestPlan best) {
+    private Optional<Shrunk> shrink(Scenario scenario, Duration limit, BestPlan best) {
         Cancellation cancellation = new Cancellation();
         Interrupt interrupt =
                 Interrupt.stopping(
@@ -216,7 +224,7 @@ public final class ShrinkCommand extends OrdealCommand {
                         }
                     };
             return new Triage(results.folder(), cancellation)
-                    .shrinking(runs, Objects.requireNonNullElse(within, defaultTime))
+                    .shrinking(runs, limit)
                     .watchedBy(printer)
                     .shrink(scenario, null);
         }
@@ -232,12 +240,20 @@ public final class ShrinkCommand extends OrdealCommand {
                 smallest.spec().nodes());
     }
 
-    /// Repeats the smallest run to record it, and returns the exit code.
-    private int report(Scenario first, Shrunk shrunk) {
+    /// Tests the cause in the time that is left, repeats the smallest run to record it, and returns the exit code.
+    private int report(Scenario first, Shrunk shrunk, Duration left) {
         Scenario scenario = shrunk.scenario();
         Confirmed confirmed =
                 new Triage(results.folder(), new Cancellation())
-                        .confirm(shrunk.violation())
+                        .explaining(left)
+                        .watchedBy(
+                                new Triage.Listener() {
+                                    @Override
+                                    public void note(String sentence) {
+                                        out().println(sentence);
+                                    }
+                                })
+                        .testCauseAndConfirm(shrunk)
                         .orElse(null);
         if (confirmed == null) {
             out().println(
@@ -250,11 +266,11 @@ public final class ShrinkCommand extends OrdealCommand {
         RunPlan before = first.plan();
         String how = shrunk.end().inWords();
         out().printf(Locale.ROOT, "%s in %,d runs: ", how, shrunk.runs());
-        out().printf("strikes %s → %s, ", before.strikes().size(), shrunk.strikes());
+        out().printf("strikes %s → %s, ", first.strikes().size(), shrunk.strikes());
         out().printf(
                         Locale.ROOT,
                         "operations %,d → %,d, ",
-                        before.arrivals().size(),
+                        before.operationCount(),
                         shrunk.operations());
         out().printf("nodes %s → %s", first.spec().nodes(), scenario.spec().nodes());
         out().printf("%s%n%n", isCalm ? ", calm network and disks" : "");

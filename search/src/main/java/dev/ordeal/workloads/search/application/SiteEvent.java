@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 ///
 /// @param peer the service to which a message goes; otherwise empty
 /// @param isFromClient whether it is a message of the side that opened the connection
-record SiteEvent(long nanos, Site site, String peer, boolean isFromClient) {
+public record SiteEvent(long nanos, Site site, String peer, boolean isFromClient) {
     static List<SiteEvent> allOf(List<Event> events, Services services) {
         Map<String, String> serviceOf = Site.servicesByNode(services);
         Set<List<String>> decodedLinks =
@@ -42,7 +42,7 @@ record SiteEvent(long nanos, Site site, String peer, boolean isFromClient) {
     }
 
     /// All answers to clients are one site, and so are texts that differ only in size.
-    private static String name(Event event) {
+    public static String name(Event event) {
         String kind = event.kind();
         if (kind.startsWith(Event.ANSWER + " ") && !event.decoded().startsWith(Event.CALL)) {
             return Event.ANSWER + " *";

@@ -1,0 +1,87 @@
+package dev.ordeal.workloads.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.fault.Faults;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.workloads.plan.Episode;
+import dev.ordeal.workloads.plan.Episode.Disruption;
+import dev.ordeal.workloads.plan.Episode.Request;
+import dev.ordeal.workloads.plan.PlanJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The causes that experiments find in a real application, beginning with one episode that fails.
+final class CauseIT {
+    private static final long SECOND = 1_000_000_000L;
+
+    @TempDir private Path directory;
+
+    private static Request add(int client) {
+        return new Request(client, new Operation("add", "k", "of client " + client));
+    }
+
+    private static Episode struck(String fault, String service, String event) {
+        Trigger trigger = new Trigger(event, new NodeId(service), 1, 0, false, 0, false, false);
+        boolean isOverlap = fault.equals("hold message");
+        Strike strike =
+                new Strike(0, 0, isOverlap ? SECOND : SECOND / 1_000, Faults.named(fault), 1)
+                        .triggeredBy(trigger);
+        return Episode.of("test", "k")
+                .withFirst(add(0))
+                .withDisruption(new Disruption(strike, SECOND, isOverlap))
+                .withDuring(isOverlap ? List.of(add(1)) : List.of())
+                .withReads(2 * SECOND, List.of());
+    }
+
+    private String shrink(DescribedService service, Episode episode) throws IOException {
+        Files.writeString(
+                directory.resolve("plan.json"),
+                PlanJson.write(Lists.plan(directory, List.of(episode))));
+        return service.ordeal(1, "shrink DIR/plan.json --results DIR/results");
+    }
+
+    @Test
+    void aRaceHasAWindowBetweenItsReadAndItsWrite() throws IOException {
+        String printed =
+                shrink(Lists.in(directory, "race"), struck("hold message", "web", "call PUT *"));
+
+        assertThat(printed)
+                .containsPattern(
+                        "It fails if a second `add` runs after `GET /\\S+` and before `PUT /\\S+` of the first. Earlier or later, it does not.")
+                .contains(
+                        "unchanged 2 of 2; without the fault 0 of 1; without the second request 0 of 1");
+        assertThat(directory.resolve("results/latest/finding.md"))
+                .content()
+                .containsSubsequence(
+                        "web → store: GET /k101 ⇒",
+                        "the window opens after this",
+                        "web → store: PUT /k101",
+                        "the window closes with this",
+                        "curl -g -X POST");
+    }
+
+    @Test
+    void aWindowEndsAtTheFirstCallThatPassesAlthoughLaterOnesFail() throws IOException {
+        DescribedService service = Lists.in(directory, "none");
+        Files.writeString(
+                directory.resolve("ordeal.yaml"),
+                """
+                  all is mailed: {each: add, in: mails, where: {/body: '["{value}"]'}, wait: false}
+                """,
+                StandardOpenOption.APPEND);
+
+        assertThat(shrink(service, struck("kill one:worker", "worker", "call POST /send")))
+                .contains("It fails if worker is killed before `POST /send` of `add`.")
+                // The open poll of a dead worker takes the next job, which is a second window.
+                .doesNotContain("Later, it does not");
+    }
+}
