@@ -307,7 +307,7 @@ final class RequestLanes {
             label = "the window closes with this";
         }
         return new Row(
-                call.sentNanos(),
+                call.equals(closing) ? closingNanos(call) : call.sentNanos(),
                 lanes.indexOf(lane),
                 from + " → " + call.to(),
                 text(call),
@@ -320,9 +320,17 @@ final class RequestLanes {
                 label);
     }
 
+    /// A call that was held back closes the window when it arrives, after the request that overtook it.
+    private static long closingNanos(ServiceCall call) {
+        return call.decoded()
+                .map(exchange -> exchange.steps().read())
+                .map(RecordedExchange.Step::nanos)
+                .orElse(call.sentNanos());
+    }
+
     private boolean isInWindow(long nanos) {
         return closing != null
-                && nanos <= closing.sentNanos()
+                && nanos <= closingNanos(closing)
                 && (opening == null || nanos >= opening.sentNanos());
     }
 

@@ -43,7 +43,7 @@ const finding = (() => {
       rows.some((row) => row.guess) && "A guess is matched to its operation by values and times.", ...notes];
     return el("div", {},
       el("table", { class: "requests" },
-        el("thead", {}, el("tr", {}, el("th", { scope: "col", class: "time" }, "Sent"), lanes.map((title) => el("th", { scope: "col" }, title)))),
+        el("thead", {}, el("tr", {}, el("th", { scope: "col", class: "time" }, "Time"), lanes.map((title) => el("th", { scope: "col" }, title)))),
         el("tbody", {}, lines)),
       el("p", { class: "hint" },
         folded.length ? el("label", {}, unfold, " Show " + plural(folded.length, "more call") + ". ") : null,
