@@ -119,7 +119,8 @@ abstract class InSimulation {
             }
             List<String> lines = Files.readAllLines(out);
             if (process.exitValue() != 0) {
-                throw new IllegalStateException(String.join("\n", lines));
+                throw new IllegalStateException(
+                        "exit code " + process.exitValue() + ":\n" + String.join("\n", lines));
             }
             return lines;
         } finally {

@@ -25,6 +25,6 @@ final class RdrandTest {
     }
 
     private static byte[] code(String digits) {
-        return HexFormat.of().parseHex(digits.replace(" ", "") + "90".repeat(32));
+        return HexFormat.of().parseHex(digits.replace(" ", "") + "90".repeat(128));
     }
 }
