@@ -513,6 +513,8 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <parameters>true</parameters>
+          <!-- Without the names of local variables, the JUnit extension with all its jars stays under 10 MB. -->
+          <debuglevel>source,lines</debuglevel>
           <proc>none</proc>
           <compilerArgs>
             <!-- Texts are joined by plain code. What the JVM would link at the first call of each place, it compiles badly where
