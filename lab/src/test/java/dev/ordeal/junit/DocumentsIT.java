@@ -347,7 +347,9 @@ final class DocumentsIT {
                                         block.language.equals("yaml") && block.file.isEmpty())
                                 .flatMap(block -> block.text.lines()))
                 .containsExactlyInAnyOrderElementsOf(
-                        (example.replaceAll("(?m)^#.*\n| +#.*", "") + ofSerialCheck).lines().toList());
+                        (example.replaceAll("(?m)^#.*\n| +#.*", "") + ofSerialCheck)
+                                .lines()
+                                .toList());
     }
 
     private Events test(String page, String name) throws Exception {

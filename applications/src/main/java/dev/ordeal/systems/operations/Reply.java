@@ -1,7 +1,6 @@
 package dev.ordeal.systems.operations;
 
 import dev.ordeal.checker.history.ErrorKind;
-import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.ResponseLog;

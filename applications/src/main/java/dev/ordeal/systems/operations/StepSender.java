@@ -2,7 +2,6 @@ package dev.ordeal.systems.operations;
 
 import dev.ordeal.checker.FlowErrors;
 import dev.ordeal.checker.history.ErrorKind;
-import dev.ordeal.checker.history.Responses;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.nemesis.system.Address;

@@ -74,19 +74,26 @@ final class ProcessOneIT {
                 .endsWith("exit code 139");
     }
 
-    @Test void theCpuTimeOfChildrenCountsAfterACrash() throws Exception {
-long before = ticksOfEndedChildren();
-assertThat(runOnce(PLAIN, "python3 -Sc 'import signal; sum(range(50_000_000)); signal.pause()' & wait").printed).anyMatch(line -> line.endsWith("waits for ever"));
-assertThat(ticksOfEndedChildren() - before).isGreaterThan(15);
-}
+    @Test
+    void theCpuTimeOfChildrenCountsAfterACrash() throws Exception {
+        long before = ticksOfEndedChildren();
+        assertThat(
+                        runOnce(
+                                        PLAIN,
+                                        "python3 -Sc 'import signal; sum(range(50_000_000)); signal.pause()' & wait")
+                                .printed)
+                .anyMatch(line -> line.endsWith("waits for ever"));
+        assertThat(ticksOfEndedChildren() - before).isGreaterThan(15);
+    }
 
-/// `cutime` of proc(5).
-private static long ticksOfEndedChildren() throws Exception {
-String stat = Files.readString(Path.of("/proc/self/stat"));
-return Long.parseLong(stat.substring(stat.lastIndexOf(") ") + 2).split(" ", -1)[13]);
-}
+    /// `cutime` of proc(5).
+    private static long ticksOfEndedChildren() throws Exception {
+        String stat = Files.readString(Path.of("/proc/self/stat"));
+        return Long.parseLong(stat.substring(stat.lastIndexOf(") ") + 2).split(" ", -1)[13]);
+    }
 
-@Test void anInitForwardsSignals() throws Exception {
+    @Test
+    void anInitForwardsSignals() throws Exception {
         assertThat(
                         run(
                                 INIT,
