@@ -131,7 +131,7 @@ final class ProfileReader {
     private boolean takesFreshKeys() {
         List<SurveyedRequest> known = requests(Survey.KNOWN_KEY);
         List<SurveyedRequest> fresh = requests(Survey.FRESH_KEY);
-        if (fresh.size() != known.size()) {
+        if (known.size() != 2 * kinds.size() || fresh.size() != known.size()) {
             return false;
         }
         // The known key may have had a request when the run began.
