@@ -52,8 +52,8 @@ final class TicketsIT {
                         "No cause was tested",
                         "FROM box_event",
                         "FROM box_event",
-                        "INSERT box_order",
-                        "INSERT box_order")
+                        "COMMIT ⇒ COMMIT",
+                        "COMMIT ⇒ COMMIT")
                 .endsWith("exit code 1");
     }
 
