@@ -110,9 +110,7 @@ final class EpisodeSearchIT {
 
     @Test
     void aPrimaryThatWaitsForItsReplicaLosesNothing() throws IOException {
-        assertThat(exploreSentinel(2, 1))
-                .contains("2 valid")
-                .containsPattern("First pass: (\\d+) of \\1 done");
+        assertThat(exploreSentinel(2, 1)).contains("2 valid", "Longest fault: 90 s");
     }
 
     private String exploreSentinel(int exitCode, int copies) throws IOException {
