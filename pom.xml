@@ -29,7 +29,7 @@
     <module>checker</module>
     <module>virtual</module>
     <module>node</module>
-    <module>formats</module>
+    <module>support/formats</module>
     <module>nemesis</module>
     <module>applications</module>
     <module>systems</module>
@@ -39,8 +39,8 @@
     <module>junit</module>
     <module>cli</module>
     <module>lab</module>
-    <module>proofs</module>
-    <module>bom</module>
+    <module>support/proofs</module>
+    <module>support/bom</module>
   </modules>
 
   <properties>
@@ -77,7 +77,7 @@
     <!-- -Dordeal.window=N: the part of each row of random histories that is tried; empty: the first. -->
     <ordeal.window/>
     <!-- What the tests of every module are compiled with: extensions that limit time and end leftover processes. -->
-    <ordeal.testing>${maven.multiModuleProjectDirectory}/testing</ordeal.testing>
+    <ordeal.testing>${maven.multiModuleProjectDirectory}/support/testing</ordeal.testing>
     <!-- By which the extension knows the daemons that the tests of one JVM have started. -->
     <ordeal.test.mark>${maven.build.timestamp} ${project.build.directory} ${surefire.forkNumber}</ordeal.test.mark>
     <!-- The time limit of a test that names none (@Timeout), and that of a JVM with tests. -->
@@ -619,7 +619,7 @@
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
-              <include>testing/java/**/*.java</include>
+              <include>support/testing/java/**/*.java</include>
             </includes>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
@@ -640,7 +640,7 @@
       <!-- The compiler's lint, Error Prone, NullAway and the format. -->
       <id>lint</id>
       <modules>
-        <module>lint</module>
+        <module>support/lint</module>
       </modules>
       <build>
         <plugins>
@@ -686,7 +686,7 @@
                   <outputDirectory>${project.build.directory}/former-versions</outputDirectory>
                   <resources>
                     <resource>
-                      <directory>${project.basedir}/../.mvn/former-versions</directory>
+                      <directory>${maven.multiModuleProjectDirectory}/.mvn/former-versions</directory>
                       <filtering>true</filtering>
                     </resource>
                   </resources>
@@ -749,10 +749,10 @@
       </build>
     </profile>
     <profile>
-      <!-- Campaigns on Apache Spark, and the command line as a jar for spark-submit: spark/target/ordeal-spark.jar. -->
+      <!-- Campaigns on Apache Spark, and the command line as a jar for spark-submit: support/spark/target/ordeal-spark.jar. -->
       <id>spark</id>
       <modules>
-        <module>spark</module>
+        <module>support/spark</module>
       </modules>
     </profile>
     <profile>

@@ -102,7 +102,7 @@
       </resource>
       <resource>
         <!-- SparkDriver compiles it where Spark is. -->
-        <directory>../spark/src/main/java/dev/ordeal/spark</directory>
+        <directory>../support/spark/src/main/java/dev/ordeal/spark</directory>
         <includes>
           <include>SparkCampaign.java</include>
         </includes>

@@ -105,6 +105,6 @@ jobs:
         with:
           name: reports-${{ matrix.slice }}
           path: |
-            */target/surefire-reports
-            */target/failsafe-reports
+            **/target/surefire-reports
+            **/target/failsafe-reports
             results/runs

@@ -30,8 +30,8 @@ jobs:
         with:
           name: reports
           path: |
-            */target/surefire-reports
-            */target/failsafe-reports
+            **/target/surefire-reports
+            **/target/failsafe-reports
             results/runs
 
   # The oldest Java that we promise to run on, as compiler and as JVM of the tests.

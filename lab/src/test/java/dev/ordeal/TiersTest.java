@@ -39,16 +39,16 @@ final class TiersTest {
 
     @Test
     void theLintHasTheSourcesOfEveryModule() throws IOException {
-        String pom = read("lint/pom.xml");
+        String pom = read("support/lint/pom.xml");
         for (String directory : List.of("src/main/java", "src/test/java")) {
             assertThat(sourceRoots(directory))
                     .isNotEmpty()
-                    .allMatch(root -> pom.contains("/../" + HOME.relativize(root) + "</root>"));
+                    .allMatch(root -> pom.contains("}/" + HOME.relativize(root) + "</root>"));
         }
     }
 
     private static List<Path> sourceRoots(String directory) throws IOException {
-        try (Stream<Path> modules = Files.list(HOME)) {
+        try (Stream<Path> modules = Stream.concat(Files.list(HOME), Files.list(HOME.resolve("support")))) {
             return modules.map(module -> module.resolve(directory))
                     .filter(Files::isDirectory)
                     .toList();

@@ -37,7 +37,7 @@ final class VersionTest {
         files.add(HOME.resolve("pom.xml"));
         files.add(HOME.resolve("README.md"));
         files.add(HOME.resolve("examples/junit/pom.xml"));
-        try (Stream<Path> modules = Files.list(HOME);
+        try (Stream<Path> modules = Stream.concat(Files.list(HOME), Files.list(HOME.resolve("support")));
                 Stream<Path> pages = Files.walk(HOME.resolve("docs"))) {
             modules.map(module -> module.resolve("pom.xml"))
                     .filter(Files::isRegularFile)

@@ -108,7 +108,7 @@
               <outputDirectory>${project.build.directory}/former-versions</outputDirectory>
               <resources>
                 <resource>
-                  <directory>${project.basedir}/../.mvn/former-versions</directory>
+                  <directory>${maven.multiModuleProjectDirectory}/.mvn/former-versions</directory>
                   <filtering>true</filtering>
                 </resource>
               </resources>

@@ -7,6 +7,7 @@
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal</artifactId>
     <version>0.2.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>ordeal-proofs</artifactId>

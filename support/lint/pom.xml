@@ -7,6 +7,7 @@
     <groupId>dev.ordeal</groupId>
     <artifactId>ordeal</artifactId>
     <version>0.2.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>ordeal-lint</artifactId>
@@ -110,7 +111,7 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <sourceDirectories>
-            <sourceDirectory>${project.basedir}/../node/src/main/protobuf</sourceDirectory>
+            <sourceDirectory>${maven.multiModuleProjectDirectory}/node/src/main/protobuf</sourceDirectory>
           </sourceDirectories>
         </configuration>
       </plugin>
@@ -128,32 +129,32 @@
               <compileSourceRoots>
                 <root>${project.build.directory}/generated-sources/stubs</root>
                 <root>${ordeal.testing}/java</root>
-                <root>${project.basedir}/../checker/src/main/java</root>
-                <root>${project.basedir}/../checker/src/test/java</root>
-                <root>${project.basedir}/../formats/src/main/java</root>
-                <root>${project.basedir}/../virtual/src/main/java</root>
-                <root>${project.basedir}/../virtual/src/test/java</root>
-                <root>${project.basedir}/../node/src/main/java</root>
-                <root>${project.basedir}/../node/src/test/java</root>
-                <root>${project.basedir}/../nemesis/src/main/java</root>
-                <root>${project.basedir}/../nemesis/src/test/java</root>
-                <root>${project.basedir}/../applications/src/main/java</root>
-                <root>${project.basedir}/../applications/src/test/java</root>
-                <root>${project.basedir}/../systems/src/main/java</root>
-                <root>${project.basedir}/../systems/src/test/java</root>
-                <root>${project.basedir}/../record/src/main/java</root>
-                <root>${project.basedir}/../record/src/test/java</root>
-                <root>${project.basedir}/../workloads/src/main/java</root>
-                <root>${project.basedir}/../workloads/src/test/java</root>
-                <root>${project.basedir}/../search/src/main/java</root>
-                <root>${project.basedir}/../search/src/test/java</root>
-                <root>${project.basedir}/../junit/src/main/java</root>
-                <root>${project.basedir}/../junit/src/test/java</root>
-                <root>${project.basedir}/../cli/src/main/java</root>
-                <root>${project.basedir}/../cli/src/test/java</root>
-                <root>${project.basedir}/../lab/src/main/java</root>
-                <root>${project.basedir}/../lab/src/test/java</root>
-                <root>${project.basedir}/../proofs/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/checker/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/checker/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/support/formats/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/virtual/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/virtual/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/node/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/node/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/nemesis/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/nemesis/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/applications/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/applications/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/systems/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/systems/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/record/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/record/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/workloads/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/workloads/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/search/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/search/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/junit/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/junit/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/cli/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/cli/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/lab/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/lab/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/support/proofs/src/test/java</root>
               </compileSourceRoots>
               <!-- Despite its name: only the files that changed since they passed. A clean build checks all. -->
               <useIncrementalCompilation>false</useIncrementalCompilation>
@@ -217,7 +218,7 @@
                 <id>lint</id>
                 <configuration>
                   <compileSourceRoots combine.children="append">
-                    <root>${project.basedir}/../spark/src/main/java</root>
+                    <root>${maven.multiModuleProjectDirectory}/support/spark/src/main/java</root>
                   </compileSourceRoots>
                 </configuration>
               </execution>
