@@ -6,7 +6,7 @@
 
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
 
   <name>Ordeal</name>
@@ -660,8 +660,8 @@
         </plugins>
       </build>
     </profile>
-    <!-- Builds that name 0.1.0 or 0.1.0-SNAPSHOT get the code that is installed. The snapshot is a relocation. 0.1.0 is a copy,
-         because Gradle does not follow a relocation that changes only the version. -->
+    <!-- Builds that name 0.2.0, 0.1.0 or 0.1.0-SNAPSHOT get the code that is installed. The snapshot is a relocation. The others are
+         copies, because Gradle does not follow a relocation that changes only the version. -->
     <profile>
       <id>former-version</id>
       <activation>
@@ -699,7 +699,7 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <id>copy-as-0.1.0</id>
+                <id>former-poms</id>
                 <phase>verify</phase>
                 <goals>
                   <goal>run</goal>
@@ -709,6 +709,11 @@
                     <copy file="pom.xml" tofile="${project.build.directory}/former-versions/0.1.0.pom" encoding="UTF-8" overwrite="true">
                       <filterchain>
                         <replacestring from="&lt;/parent>" to="&lt;/parent>&lt;version>0.1.0&lt;/version>"/>
+                      </filterchain>
+                    </copy>
+                    <copy file="pom.xml" tofile="${project.build.directory}/former-versions/0.2.0.pom" encoding="UTF-8" overwrite="true">
+                      <filterchain>
+                        <replacestring from="&lt;/parent>" to="&lt;/parent>&lt;version>0.2.0&lt;/version>"/>
                       </filterchain>
                     </copy>
                   </target>
@@ -741,6 +746,17 @@
                 <configuration>
                   <file>${project.artifact.file}</file>
                   <pomFile>${project.build.directory}/former-versions/0.1.0.pom</pomFile>
+                </configuration>
+              </execution>
+              <execution>
+                <id>copy-as-0.2.0</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>${project.artifact.file}</file>
+                  <pomFile>${project.build.directory}/former-versions/0.2.0.pom</pomFile>
                 </configuration>
               </execution>
             </executions>
