@@ -48,8 +48,10 @@ final class TiersTest {
     }
 
     private static List<Path> sourceRoots(String directory) throws IOException {
-        try (Stream<Path> modules = Stream.concat(Files.list(HOME), Files.list(HOME.resolve("support")))) {
-            return modules.map(module -> module.resolve(directory))
+        try (Stream<Path> modules = Files.list(HOME);
+                Stream<Path> supporting = Files.list(HOME.resolve("support"))) {
+            return Stream.concat(modules, supporting)
+                    .map(module -> module.resolve(directory))
                     .filter(Files::isDirectory)
                     .toList();
         }

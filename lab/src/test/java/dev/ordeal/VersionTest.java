@@ -37,9 +37,11 @@ final class VersionTest {
         files.add(HOME.resolve("pom.xml"));
         files.add(HOME.resolve("README.md"));
         files.add(HOME.resolve("examples/junit/pom.xml"));
-        try (Stream<Path> modules = Stream.concat(Files.list(HOME), Files.list(HOME.resolve("support")));
+        try (Stream<Path> modules = Files.list(HOME);
+                Stream<Path> supporting = Files.list(HOME.resolve("support"));
                 Stream<Path> pages = Files.walk(HOME.resolve("docs"))) {
-            modules.map(module -> module.resolve("pom.xml"))
+            Stream.concat(modules, supporting)
+                    .map(module -> module.resolve("pom.xml"))
                     .filter(Files::isRegularFile)
                     .forEach(files::add);
             pages.filter(page -> page.toString().endsWith(".md")).forEach(files::add);
