@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -266,6 +267,32 @@ final class BugIdTest {
         assertThat(new MilderFaults(inShop("power all").plan(), List.of()).withOneVictim())
                 .map(variant -> Victims.certain(variant, FaultClass.LOST_WRITES))
                 .containsExactlyInAnyOrder(List.of("api"), List.of("db"));
+    }
+
+    @Test
+    void aCrashInAnApplicationIsOneBugWhetherAKillOrABrokenConnectionProvokedIt() {
+        Judgement crash = crashIn("next_job").judgement();
+        Function<String, Violation> after =
+                fault -> {
+                    Scenario plan = inShop(fault).plan();
+                    return new Violation(BugId.first(plan, crash).orElseThrow(), plan, crash);
+                };
+        BugId bug = after.apply("kill one:db").bug();
+
+        assertThat(bug)
+                .isEqualTo(after.apply("tcp break").bug())
+                .isEqualTo(BugId.of(bug.toSignature()))
+                .isNotEqualTo(after.apply("power one:db").bug());
+        assertThat(bug.title()).endsWith("AssertionError in next_job, needs a fault");
+        assertThat(new KnownBugs(List.of(bug.id())).match(after.apply("tcp break").notShrunk()))
+                .isPresent();
+        BugId old =
+                new BugId(
+                        bug.system(),
+                        "nodes",
+                        "a node ended by itself: AssertionError",
+                        FaultClass.CRASH);
+        assertThat(new KnownBugs(List.of(old.id())).match(after.apply("kill one:db"))).isPresent();
     }
 
     @Test

@@ -97,12 +97,10 @@ public record BugId(
     /// A symptom that this plan has shown. The site of a crash already says where it is, so it gets no victims.
     static BugId of(Scenario plan, String check, String symptom) {
         FaultClass needs = FaultClass.of(plan);
-        return new BugId(
-                plan.spec().systemName(),
-                check,
-                symptom,
-                needs,
-                plan.roleOf(check) == CheckRole.NODES ? List.of() : Victims.certain(plan, needs));
+        String system = plan.spec().systemName();
+        return plan.roleOf(check) == CheckRole.NODES
+                ? new BugId(system, check, symptom, needs.forCrashIn(plan))
+                : new BugId(system, check, symptom, needs, Victims.certain(plan, needs));
     }
 
     /// Whether a run has this symptom, possibly among others.

@@ -18,6 +18,9 @@ public enum FaultClass {
     DELAY("a delay"),
     /// A process loses its memory.
     CRASH("a crash"),
+    /// No fault has this class. A crash in a system of several services has it in place of the last two, because a killed peer and a
+    /// broken connection give it the same error.
+    DELAY_OR_CRASH("a fault"),
     /// A disk loses, refuses or damages what was written.
     LOST_WRITES("lost disk writes"),
     /// No fault has this class. A bug has it if shrinking ended before it was known which faults matter.
@@ -64,6 +67,13 @@ public enum FaultClass {
             return CRASH;
         }
         return fault.needs().contains(Control.CHORE) ? NONE : DELAY;
+    }
+
+    /// What the id of a crash says if its plan has this class.
+    FaultClass forCrashIn(Scenario plan) {
+        return (this == DELAY || this == CRASH) && plan.spec().services().all().size() > 1
+                ? DELAY_OR_CRASH
+                : this;
     }
 
     boolean isKnown() {

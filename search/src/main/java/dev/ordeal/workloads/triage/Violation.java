@@ -45,6 +45,9 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
         }
         List<BugId> bugs = new ArrayList<>();
         for (FaultClass needs : FaultClass.allIn(plan).reversed()) {
+            if (Symptoms.isOfNodes(bug.check())) {
+                bugs.add(bug.needing(needs.forCrashIn(plan), List.of()));
+            }
             victimSets(Victims.possible(plan, needs))
                     .forEach(victims -> bugs.add(bug.needing(needs, victims)));
         }
@@ -64,8 +67,8 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
         return Stream.concat(Stream.of(hit), sets.reversed().stream()).distinct();
     }
 
-    /// The ids that releases up to `d66cbbef` gave to those bugs. They had neither sites nor victims, and one site may have several
-    /// messages.
+    /// The ids that releases up to `d66cbbef` gave to those bugs. They had neither sites nor victims, and told a delay from a crash
+    /// everywhere. One site may have several messages.
     List<BugId> formerBugs() {
         List<String> symptoms =
                 allEvidence()
@@ -73,7 +76,12 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
                         .toList();
         return possibleBugs().stream()
                 .filter(possible -> possible.needs().isKnown())
-                .map(possible -> possible.needing(possible.needs(), List.of()))
+                .map(possible ->
+                        possible.needing(
+                                possible.needs() == FaultClass.DELAY_OR_CRASH
+                                        ? FaultClass.of(plan)
+                                        : possible.needs(),
+                                List.of()))
                 .flatMap(possible ->
                         symptoms.isEmpty()
                                 ? Stream.of(possible)
