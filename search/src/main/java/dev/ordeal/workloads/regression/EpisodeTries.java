@@ -12,8 +12,6 @@ import dev.ordeal.workloads.plan.FreshKeys;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.Try;
-import dev.ordeal.workloads.search.application.Survey;
-import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The retest of a finding that one episode shows alone. Its variants are episodes too, so a few tries run them all: the same requests and
@@ -98,17 +95,7 @@ final class EpisodeTries implements RetestPlans {
         if (!awaitsEvents) {
             episodes.replaceAll(EpisodeTries::withoutAwaitedEvents);
         }
-        Workload workload = stored.spec().workload();
-        boolean hasFixedKey =
-                IntStream.rangeClosed(1, stored.spec().keys())
-                        .mapToObj(workload::key)
-                        .anyMatch(finding.key()::equals);
-        for (int place = 0; place < episodes.size(); place++) {
-            Episode episode = withOwnLogIn(episodes.get(place), place);
-            episodes.set(
-                    place, hasFixedKey ? episode : episode.onKey(FreshKeys.key(workload, place)));
-        }
-        return stored.withEpisodes(FreshKeys.withFreshValues(episodes))
+        return stored.withEpisodes(FreshKeys.separate(stored.spec(), episodes))
                 .withSeed(Rng.of(seed, index).seed());
     }
 
@@ -125,18 +112,6 @@ final class EpisodeTries implements RetestPlans {
             awaitsEvents &= !hasNotRecovered(run.outcome().history());
             planTries();
         }
-    }
-
-    /// A fault in a log-in needs a client that is new.
-    private static Episode withOwnLogIn(Episode episode, int place) {
-        Episode.Request first = episode.first();
-        return first == null || first.client() < Survey.REGULAR_CLIENTS
-                ? episode
-                : episode.withFirst(
-                        new Episode.Request(
-                                Survey.REGULAR_CLIENTS + place,
-                                first.operation(),
-                                first.delayNanos()));
     }
 
     static boolean hasNotRecovered(History history) {

@@ -36,6 +36,9 @@ public record Episode(
         List<Request> after,
         long pauseNanos,
         List<Request> reads) {
+    /// So many clients also carry out the reads of the end. The others have not logged in when their episode begins.
+    public static final int REGULAR_CLIENTS = 3;
+
     private static final long DAY_NANOS = 86_400_000_000_000L;
 
     /// An operation that is sent once, whatever its outcome.
@@ -52,6 +55,10 @@ public record Episode(
 
         public Request(int client, Operation operation) {
             this(client, operation, 0);
+        }
+
+        Request by(int other) {
+            return new Request(other, operation, delayNanos);
         }
 
         public Request with(Operation other) {
@@ -228,7 +235,10 @@ public record Episode(
     }
 
     Episode changingOperations(String newKey, UnaryOperator<Operation> change) {
-        UnaryOperator<Request> changed = request -> request.with(change.apply(request.operation));
+        return changingRequests(newKey, request -> request.with(change.apply(request.operation)));
+    }
+
+    Episode changingRequests(String newKey, UnaryOperator<Request> changed) {
         return new Episode(
                 purpose,
                 newKey,

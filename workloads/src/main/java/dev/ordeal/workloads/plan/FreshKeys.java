@@ -2,12 +2,14 @@ package dev.ordeal.workloads.plan;
 
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.workloads.plan.Episode.Request;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /// Gives the episodes of one run keys and values that nothing else in the run has.
 public final class FreshKeys {
@@ -24,16 +26,34 @@ public final class FreshKeys {
         return workload.key(FIRST_KEY + number);
     }
 
-    /// The same episodes on fresh keys, with fresh values. Those that shared a key still share one.
-    public static List<Episode> of(Workload workload, List<Episode> episodes) {
-        Map<String, Integer> numbers = new HashMap<>();
-        episodes.forEach(episode -> numbers.putIfAbsent(episode.key(), numbers.size()));
-        return withFreshValues(
-                episodes.stream()
-                        .map(episode ->
-                                episode.onKey(
-                                        key(workload, numbers.getOrDefault(episode.key(), 0))))
-                        .toList());
+    /// Prepares variants of one episode for one run: each gets its own key, values, and clients that have not logged in. A key of the run
+    /// stays, because the system may know no others.
+    public static List<Episode> separate(RunSpec spec, List<Episode> variants) {
+        List<String> keysOfRun =
+                IntStream.rangeClosed(1, spec.keys()).mapToObj(spec.workload()::key).toList();
+        List<Episode> episodes = new ArrayList<>();
+        int nextClient = Episode.REGULAR_CLIENTS;
+        for (Episode variant : variants) {
+            Map<Integer, Integer> newClients = new HashMap<>();
+            for (Request request : variant.requests()) {
+                if (request.client() >= Episode.REGULAR_CLIENTS
+                        && !newClients.containsKey(request.client())) {
+                    newClients.put(request.client(), nextClient++);
+                }
+            }
+            Episode episode =
+                    variant.changingRequests(
+                            variant.key(),
+                            request ->
+                                    request.by(
+                                            newClients.getOrDefault(
+                                                    request.client(), request.client())));
+            episodes.add(
+                    keysOfRun.contains(episode.key())
+                            ? episode
+                            : episode.onKey(key(spec.workload(), episodes.size())));
+        }
+        return withFreshValues(episodes);
     }
 
     /// The same episodes with fresh values. Operations of one episode that had the same value still do, such as a request and its retry.

@@ -8,6 +8,7 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.DescribedWorkload;
+import dev.ordeal.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,6 +60,16 @@ final class Lists {
                         false);
         return Scenario.of(spec, Simulation.calm(spec))
                 .withTiming(Timing.CALM.forApplication(0))
-                .withEpisodes(FreshKeys.of(spec.workload(), episodes));
+                .withEpisodes(onFreshKeys(spec.workload(), episodes));
+    }
+
+    /// Episodes that shared a key still share one.
+    private static List<Episode> onFreshKeys(Workload workload, List<Episode> episodes) {
+        List<String> keys = episodes.stream().map(Episode::key).distinct().toList();
+        return FreshKeys.withFreshValues(
+                episodes.stream()
+                        .map(episode ->
+                                episode.onKey(FreshKeys.key(workload, keys.indexOf(episode.key()))))
+                        .toList());
     }
 }

@@ -49,7 +49,7 @@ public final class EpisodeDesigns {
     private final long fixedNanos;
     private final long operationNanos;
     private final Rng rng;
-    private int nextNewClient = Survey.REGULAR_CLIENTS;
+    private int nextNewClient = Episode.REGULAR_CLIENTS;
 
     /// Prepares one try.
     ///
@@ -217,7 +217,7 @@ public final class EpisodeDesigns {
                         IntStream.range(0, count)
                                 .mapToObj(place ->
                                         request(
-                                                place % Survey.REGULAR_CLIENTS,
+                                                place % Episode.REGULAR_CLIENTS,
                                                 experiment.second(),
                                                 prepared.key(),
                                                 duration / count * place))

@@ -28,9 +28,6 @@ public final class Survey {
 
     private static final String LATE_WORK = "survey of late work";
 
-    /// So many clients also carry out the reads of the end. The others have not logged in when their episode begins.
-    public static final int REGULAR_CLIENTS = 3;
-
     private static final long PAUSE_NANOS = 2_000 * MILLI;
     private static final long IDLE_NANOS = 11_000 * MILLI;
 
@@ -51,8 +48,8 @@ public final class Survey {
                 episodes.add(single(workload, ALONE, FreshKeys.key(workload, kind), 0, kind));
             }
         }
-        episodes.add(single(workload, NEW_CLIENT, known, REGULAR_CLIENTS, 0));
-        episodes.add(single(workload, NEW_CLIENT, known, REGULAR_CLIENTS + 1, 0));
+        episodes.add(single(workload, NEW_CLIENT, known, Episode.REGULAR_CLIENTS, 0));
+        episodes.add(single(workload, NEW_CLIENT, known, Episode.REGULAR_CLIENTS + 1, 0));
         episodes.add(Episode.of(LATE_WORK, known).withReads(IDLE_NANOS, List.of()));
         episodes.add(Episode.of(IDLE, known).withReads(IDLE_NANOS, List.of()));
         return withEpisodes(base, FreshKeys.withFreshValues(episodes));
@@ -62,7 +59,8 @@ public final class Survey {
     public static Scenario withEpisodes(Scenario base, List<Episode> episodes) {
         return base.withEpisodes(episodes)
                 .withClients(
-                        REGULAR_CLIENTS * Math.max(1, base.spec().services().clientNodes().size()));
+                        Episode.REGULAR_CLIENTS
+                                * Math.max(1, base.spec().services().clientNodes().size()));
     }
 
     static List<String> kinds(DescribedWorkload workload) {

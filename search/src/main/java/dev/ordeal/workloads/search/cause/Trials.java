@@ -10,7 +10,6 @@ import dev.ordeal.workloads.search.Try;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /// Runs variants of an episode, several in one try. Only the verdict of the whole try counts, so that no violation has to be attributed to
 /// an episode: if the check holds, all have passed, and otherwise at least one has failed.
@@ -40,7 +39,10 @@ record Trials(
     }
 
     Result run(List<Episode> episodes) throws NoVerdictException {
-        Try done = runner.apply(plan.withEpisodes(withOwnKeys(episodes)).checkingOnly(check));
+        Try done =
+                runner.apply(
+                        plan.withEpisodes(FreshKeys.separate(plan.spec(), episodes))
+                                .checkingOnly(check));
         Judgement judgement = done.outcome().judgement();
         if (showsBug.test(judgement)) {
             return new Result(true, done.outcome());
@@ -54,22 +56,5 @@ record Trials(
                             + done.doubt().orElseGet(() -> judgement.verdict().sentence()));
         }
         return new Result(false, done.outcome());
-    }
-
-    /// A system that knows only the keys of the description gets no others.
-    private List<Episode> withOwnKeys(List<Episode> episodes) {
-        var workload = plan.spec().workload();
-        String key = episodes.getFirst().key();
-        boolean isFixed =
-                IntStream.rangeClosed(1, plan.spec().keys())
-                        .mapToObj(workload::key)
-                        .anyMatch(key::equals);
-        return FreshKeys.withFreshValues(
-                isFixed
-                        ? episodes
-                        : IntStream.range(0, episodes.size())
-                                .mapToObj(place ->
-                                        episodes.get(place).onKey(FreshKeys.key(workload, place)))
-                                .toList());
     }
 }
