@@ -63,13 +63,16 @@ final class NoSyscallWatchdog {
         return worked > suspectAt;
     }
 
-    /// Whether it waits for another thread in a loop. One that counts, and has outlasted many turns of the others, is endless, and is left
-    /// to be killed.
+    /// Whether it waits for another thread in a loop. One that counts has to show that only once. If it has outlasted many turns
+    /// of the others, it is endless, and is left to be killed.
     boolean isWaitingIn(BusyLoop loop) {
-        return loop.kind == BusyLoop.Kind.STILL
-                || (thread.countingLoops < MOST_COUNTING_SPINS
-                        && countingLoops.isWaiting(
-                                loop.place, thread.ownCodeNanos(), thread.process.residentBytes()));
+        if (loop.kind == BusyLoop.Kind.STILL) {
+            return true;
+        }
+        return thread.countingLoops > 0
+                ? thread.countingLoops < MOST_COUNTING_SPINS
+                : countingLoops.isWaiting(
+                        loop.place, thread.ownCodeNanos(), thread.process.residentBytes());
     }
 
     /// It was looked at, and does not spin.
