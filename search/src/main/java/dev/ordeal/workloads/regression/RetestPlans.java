@@ -30,12 +30,7 @@ interface RetestPlans extends PlanSource {
                 && regression.expected().check().equals(SerialCheck.NAME)) {
             return new SerialTries(stored);
         }
-        boolean isOneEpisode =
-                stored.plan().episodes().size() == 1
-                        && stored.plan().arrivals().isEmpty()
-                        && stored.plan().strikes().isEmpty()
-                        && stored.spec().cluster().isVirtual();
-        return isOneEpisode
+        return stored.plan().isOneEpisode() && stored.spec().cluster().isVirtual()
                 ? new EpisodeTries(stored, regression::isTestedBy, seed, maxTries)
                 : new WholeTries(stored, regression.roles(), seed);
     }

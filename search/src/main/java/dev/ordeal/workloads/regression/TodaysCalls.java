@@ -7,9 +7,9 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.Service;
-import dev.ordeal.virtual.protocol.CallEffect;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.search.Try;
+import dev.ordeal.workloads.search.application.Site;
 import dev.ordeal.workloads.search.strategy.EventCatalog;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,15 +46,7 @@ final class TodaysCalls {
 
     /// Whether any node has the event of this trigger. It is assumed if the run was not observed.
     boolean include(Trigger trigger) {
-        String wanted = trigger.event();
-        Predicate<String> matches =
-                wanted.endsWith(" *")
-                        ? name -> name.startsWith(wanted.substring(0, wanted.length() - 1))
-                        : wanted::equals;
-        return !wasObserved
-                || events.stream()
-                        .flatMap(event -> Stream.of(event.kind(), event.decoded(), event.group()))
-                        .anyMatch(matches);
+        return !wasObserved || events.stream().anyMatch(event -> event.isNamed(trigger.event()));
     }
 
     /// The triggers at which the same service can get the fault of this strike today, those most like its own first.
@@ -70,7 +61,7 @@ final class TodaysCalls {
                         .sorted(
                                 Comparator.comparing((Point point) ->
                                                 !kindOf(point.name).equals(kindOf(own.event())))
-                                        .thenComparing(point -> onlyReads(point.name))
+                                        .thenComparing(point -> Site.onlyReads(point.name))
                                         .thenComparingInt(Point::nth))
                         .toList();
         // A call is held or failed before it is made, and a delayed strike always follows its
@@ -78,7 +69,7 @@ final class TodaysCalls {
         boolean hasTwoSides = !(strike.fault() instanceof CallFault) && own.delayNanos() == 0;
         return points.stream()
                 .flatMap(point ->
-                        (hasTwoSides && !onlyReads(point.name)
+                        (hasTwoSides && !Site.onlyReads(point.name)
                                         ? Stream.of(own.after(), !own.after())
                                         : Stream.of(own.after()))
                                 .map(after ->
@@ -144,11 +135,5 @@ final class TodaysCalls {
             case Event.REPLY, Event.ANSWER -> Event.REPLY;
             default -> "disk";
         };
-    }
-
-    private static boolean onlyReads(String name) {
-        String[] words = name.split(" ", 2);
-        return (words[0].equals(Event.CALL) || words[0].equals(Event.REPLY))
-                && Set.of(CallEffect.READ, CallEffect.BEGIN).contains(CallEffect.of(words[1]));
     }
 }

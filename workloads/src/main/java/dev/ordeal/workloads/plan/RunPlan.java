@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.plan;
 
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
@@ -254,6 +255,12 @@ public record RunPlan(
                                 episode.withRecovery(null).requests().size()
                                         - episode.reads().size())
                         .sum();
+    }
+
+    /// Whether one episode is all of its load and faults.
+    @Internal
+    public boolean isOneEpisode() {
+        return episodes.size() == 1 && arrivals.isEmpty() && strikes.isEmpty();
     }
 
     /// The timed strikes, and those of the episodes.

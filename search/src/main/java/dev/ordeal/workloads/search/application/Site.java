@@ -75,6 +75,10 @@ public record Site(String service, String event) implements Serializable {
 
     /// Whether it is known to change nothing, so that a fault there is less likely to matter.
     boolean onlyReads() {
+        return onlyReads(event);
+    }
+
+    public static boolean onlyReads(String event) {
         String[] words = event.split(" ", 2);
         return (words[0].equals(Event.CALL) || words[0].equals(Event.REPLY))
                 && Set.of(CallEffect.READ, CallEffect.BEGIN).contains(CallEffect.of(words[1]));

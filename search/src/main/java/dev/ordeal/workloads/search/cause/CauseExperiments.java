@@ -56,10 +56,7 @@ public final class CauseExperiments {
 
     /// Whether a plan is nothing but one episode with a fault.
     public static boolean applyTo(Scenario plan) {
-        return plan.plan().episodes().size() == 1
-                && plan.plan().episodes().getFirst().strike().isPresent()
-                && plan.plan().strikes().isEmpty()
-                && plan.plan().arrivals().isEmpty();
+        return plan.plan().isOneEpisode() && plan.plan().episodes().getFirst().strike().isPresent();
     }
 
     /// Empty unless they [apply][#applyTo], the episode met its fault, and at least one of them came to a verdict.

@@ -73,33 +73,21 @@ final class ApplicationPlanner {
     /// Generations are short while the serial check has work, because an anomaly is confirmed only in the next one.
     private static final int MAX_SERIAL_GENERATION = 4;
 
-    private enum Kind {
+    /// What a try does.
+    private sealed interface Assignment {}
+
+    private record OfPass(Passes.Turn turn) implements Assignment {}
+
+    private record OfSerialCheck(List<Episode> episodes) implements Assignment {}
+
+    /// @param isLong whether its few faults outlast the usual timers
+    private record OfGrid(List<List<Combination>> bursts, boolean isLong) implements Assignment {}
+
+    private enum Other implements Assignment {
         SURVEY,
-        EPISODES,
-        SERIAL,
         FAILOVER,
-        GRID,
-        LONG,
         RANDOM,
         RANDOM_WITHOUT_POWER
-    }
-
-    private record Assignment(
-            Kind kind,
-            List<List<Combination>> bursts,
-            Passes.@Nullable Turn turn,
-            List<Episode> ofSerial) {
-        Assignment(Kind kind, List<List<Combination>> bursts, Passes.@Nullable Turn turn) {
-            this(kind, bursts, turn, List.of());
-        }
-
-        Assignment(Kind kind) {
-            this(kind, List.of());
-        }
-
-        Assignment(Kind kind, List<List<Combination>> bursts) {
-            this(kind, bursts, null);
-        }
     }
 
     final Grid grid;
@@ -112,8 +100,7 @@ final class ApplicationPlanner {
     private final Services services;
     private final List<Fault> faults;
     private final SortedSet<Long> timers = new TreeSet<>();
-    private final List<Assignment> assignments =
-            new ArrayList<>(List.of(new Assignment(Kind.SURVEY)));
+    private final List<Assignment> assignments = new ArrayList<>(List.of(Other.SURVEY));
     private Calibration calibration = Calibration.ASSUMED;
     private long failoverNanos;
 
@@ -169,7 +156,7 @@ final class ApplicationPlanner {
     List<Combination> count(int index, Observation seen) {
         Measurements measured = seen.measurements();
         Assignment assignment = assignments.get(index);
-        if (serial != null && assignment.kind == Kind.SERIAL) {
+        if (serial != null && assignment instanceof OfSerialCheck) {
             serial.learn(
                     index,
                     Optional.ofNullable(measured)
@@ -177,9 +164,9 @@ final class ApplicationPlanner {
                             .orElse(SerialLesson.NONE));
             return List.of();
         }
-        if (passes != null && assignment.turn != null) {
+        if (passes != null && assignment instanceof OfPass(var turn)) {
             passes.learn(
-                    assignment.turn,
+                    turn,
                     Optional.ofNullable(measured)
                             .map(Measurements::episodes)
                             .orElse(EpisodeResults.NONE),
@@ -190,7 +177,7 @@ final class ApplicationPlanner {
             return List.of();
         }
         for (Site site : measured.sites()) {
-            grid.add(site, /* isRare= */ index > 1 && assignment.kind != Kind.SURVEY);
+            grid.add(site, /* isRare= */ index > 1 && assignment != Other.SURVEY);
             if (passes != null && grid.has(site)) {
                 passes.add(site);
             }
@@ -220,7 +207,7 @@ final class ApplicationPlanner {
             return;
         }
         measured.timers().forEach(timer -> timers.add(timer.nanos()));
-        if (assignments.get(index).kind == Kind.SURVEY && measured.calibration() != null) {
+        if (assignments.get(index) == Other.SURVEY && measured.calibration() != null) {
             calibration = measured.calibration();
             grid.calibrate(calibration);
         }
@@ -228,7 +215,7 @@ final class ApplicationPlanner {
             profile = measured.profile();
             passes = new Passes(profile, calibration, space.base(), faults, space.share());
         }
-        if (assignments.get(index).kind == Kind.FAILOVER
+        if (assignments.get(index) == Other.FAILOVER
                 && seen.outageNanos() > MIN_FAILOVER_NANOS + 4 * calibration.operationNanos()) {
             failoverNanos = seen.outageNanos();
             timers.add(failoverNanos);
@@ -250,7 +237,7 @@ final class ApplicationPlanner {
                                 ? serial.assign(index)
                                 : Optional.empty();
                 if (episodes.isPresent()) {
-                    assignments.add(new Assignment(Kind.SERIAL, List.of(), null, episodes.get()));
+                    assignments.add(new OfSerialCheck(episodes.get()));
                     continue;
                 }
                 if (serial.isUrgent()) {
@@ -259,9 +246,7 @@ final class ApplicationPlanner {
             }
             if (passes == null) {
                 assignments.add(
-                        index == first && hasEpisodes()
-                                ? new Assignment(Kind.SURVEY)
-                                : assignCrowd(index, rng));
+                        index == first && hasEpisodes() ? Other.SURVEY : assignCrowd(index, rng));
             } else if (index - first < MIN_GENERATION || !passes.awaitsResultsOfFirstPass()) {
                 assignments.add(assign(passes, rng));
             } else {
@@ -275,49 +260,47 @@ final class ApplicationPlanner {
         int turn = turns++;
         boolean replicates = !calibration.replicated().isEmpty();
         if (replicates && turn == 1 && !failovers().isEmpty()) {
-            return new Assignment(Kind.FAILOVER);
+            return Other.FAILOVER;
         }
         boolean isCrowd =
                 (open.hasUnplannedFirstPass() && !replicates)
                         ? turn % TRIES_PER_CROWD_IN_FIRST_PASS == 2
                         : turn % 2 == 1;
         Optional<Passes.Turn> episodes = isCrowd ? Optional.empty() : open.takeTurn(rng);
-        return episodes.map(taken -> new Assignment(Kind.EPISODES, List.of(), taken))
+        return episodes.<Assignment>map(OfPass::new)
                 .orElseGet(() -> crowdBesideEpisodes(replicates, rng));
     }
 
     /// Takes the kinds of crowd in turn. Only the strategies know quorums, so they get most turns if a service replicates.
     private Assignment crowdBesideEpisodes(boolean replicates, Rng rng) {
         int turn = crowds++;
-        Assignment random = new Assignment(Kind.RANDOM);
         if (replicates && turn % 3 != 2) {
-            return random;
+            return Other.RANDOM;
         }
-        Assignment ofGrid =
+        OfGrid ofGrid =
                 switch ((replicates ? turn / 3 : turn) % 6) {
-                    case 0 -> new Assignment(Kind.GRID, grid.takeConnectionFaults(rng));
-                    case 1 -> new Assignment(Kind.GRID, grid.pairs(rng));
-                    case 3 -> new Assignment(Kind.GRID, grid.singleFaults(rng));
-                    case 4 -> new Assignment(Kind.LONG, grid.takeLongFaults(rng));
-                    default -> random;
+                    case 0 -> new OfGrid(grid.takeConnectionFaults(rng), false);
+                    case 1 -> new OfGrid(grid.pairs(rng), false);
+                    case 3 -> new OfGrid(grid.singleFaults(rng), false);
+                    case 4 -> new OfGrid(grid.takeLongFaults(rng), true);
+                    default -> null;
                 };
-        return ofGrid.bursts.isEmpty() ? random : ofGrid;
+        return ofGrid == null || ofGrid.bursts.isEmpty() ? Other.RANDOM : ofGrid;
     }
 
     private Assignment assignCrowd(int index, Rng rng) {
         if (index == FAILOVER_TRY && !failovers().isEmpty()) {
-            return new Assignment(Kind.FAILOVER);
+            return Other.FAILOVER;
         }
-        Assignment random =
-                new Assignment(grid.postponesPower() ? Kind.RANDOM_WITHOUT_POWER : Kind.RANDOM);
+        Assignment random = grid.postponesPower() ? Other.RANDOM_WITHOUT_POWER : Other.RANDOM;
         if (index > FAILOVER_TRY
                 && index % (calibration.replicated().isEmpty() ? TRIES_PER_RANDOM : 2) == 1) {
             return random;
         }
-        Assignment ofGrid =
+        OfGrid ofGrid =
                 index % TRIES_PER_LONG == 0
-                        ? new Assignment(Kind.LONG, grid.takeLongFaults(rng))
-                        : new Assignment(Kind.GRID, grid.takeTurn(rng));
+                        ? new OfGrid(grid.takeLongFaults(rng), true)
+                        : new OfGrid(grid.takeTurn(rng), false);
         return ofGrid.bursts.isEmpty() ? random : ofGrid;
     }
 
@@ -339,15 +322,15 @@ final class ApplicationPlanner {
     Optional<Candidate> draw(int index) {
         Rng rng = Rng.of(space.base().seed(), index);
         Assignment assignment = assignments.get(index);
-        if (assignment.kind == Kind.SURVEY && hasEpisodes()) {
+        if (assignment == Other.SURVEY && hasEpisodes()) {
             return Optional.of(
                     whole(Survey.of(swarm.calmSupply(), !space.fixed().contains(Space.Part.KEYS))));
         }
-        if (assignment.kind == Kind.SERIAL) {
-            return Optional.of(whole(Survey.withEpisodes(swarm.calmSupply(), assignment.ofSerial)));
+        if (assignment instanceof OfSerialCheck(var episodes)) {
+            return Optional.of(whole(Survey.withEpisodes(swarm.calmSupply(), episodes)));
         }
-        if (assignment.turn != null) {
-            return Optional.of(whole(episodes(assignment.turn, rng)));
+        if (assignment instanceof OfPass(var turn)) {
+            return Optional.of(whole(episodes(turn, rng)));
         }
         return bursts(index, rng)
                 .map(bursts -> {
@@ -357,7 +340,7 @@ final class ApplicationPlanner {
                                     .toNanos();
                     plan = withAverageRate(plan.until(length));
                     boolean outwaits =
-                            assignments.get(index).kind != Kind.FAILOVER
+                            assignments.get(index) != Other.FAILOVER
                                     && !space.fixed().contains(Space.Part.TIMEOUT)
                                     && pace().isEmpty()
                                     && rng.percent(Weights.PATIENT_CLIENTS_PERCENT);
@@ -389,38 +372,37 @@ final class ApplicationPlanner {
     /// Empty unless the try has bursts.
     private Optional<BurstPlan> bursts(int index, Rng rng) {
         Assignment assignment = assignments.get(index);
-        Kind kind = assignment.kind;
-        if (kind == Kind.RANDOM
-                || kind == Kind.RANDOM_WITHOUT_POWER
-                || kind == Kind.EPISODES
-                || (kind == Kind.SURVEY && hasEpisodes())) {
+        if (!(assignment instanceof OfGrid
+                || assignment == Other.FAILOVER
+                || (assignment == Other.SURVEY && !hasEpisodes()))) {
             return Optional.empty();
         }
+        OfGrid ofGrid = assignment instanceof OfGrid given ? given : new OfGrid(List.of(), false);
         TimeScale usual = TimeScale.usual(timers, calibration);
         // The longer a search runs, the more it can spend on one try.
         TimeScale scale =
-                (kind == Kind.LONG ? usual.beyond(Math.max(index, TRIES_PER_LONG) / 2) : usual)
+                (ofGrid.isLong ? usual.beyond(Math.max(index, TRIES_PER_LONG) / 2) : usual)
                         .atMost(
                                 space.either(
                                         Space.Part.TIME,
                                         space.base().time().toNanos() / 3,
                                         Long.MAX_VALUE));
         Scenario supply =
-                kind == Kind.SURVEY || kind == Kind.FAILOVER
+                assignment == Other.SURVEY || assignment == Other.FAILOVER
                         ? swarm.calmSupply()
                         : swarm.drawnSupply(calibration, rng);
         BurstPlan plan = new BurstPlan(supply, calibration, scale, fixed(), rng);
-        if (kind == Kind.SURVEY) {
+        if (assignment == Other.SURVEY) {
             plan.addSurvey();
-        } else if (kind == Kind.FAILOVER) {
+        } else if (assignment == Other.FAILOVER) {
             failovers().forEach((node, pause) -> plan.addFailover(pause, node));
         }
-        List<List<Combination>> ordered = new ArrayList<>(assignment.bursts);
+        List<List<Combination>> ordered = new ArrayList<>(ofGrid.bursts);
         if (space.fixed().contains(Space.Part.TIME)) {
             Collections.shuffle(ordered, rng.random()); // The last ones may not fit.
         }
         ordered.forEach(plan::add);
-        if (kind == Kind.LONG) {
+        if (ofGrid.isLong) {
             plan.addQuietTime();
         }
         plan.addLastBurst();
@@ -472,7 +454,7 @@ final class ApplicationPlanner {
         Stream<Fault> possible =
                 faults.stream()
                         .filter(fault ->
-                                assignments.get(index).kind == Kind.RANDOM
+                                assignments.get(index) == Other.RANDOM
                                         || (!fault.needs().contains(Control.POWER)
                                                 && fault != CallFault.FAIL));
         if (calibration.replicated().isEmpty() || !rng.percent(Weights.AT_REPLICAS_PERCENT)) {
