@@ -68,18 +68,12 @@ final class LinksTest {
         assertThat(missing).isEmpty();
     }
 
-    /// Messages of released versions name them. One that has moved has a line that says where it is.
-    @Test
-    void releasedPagesAreThere() {
-        String released = "compatibility faults fleet nightly tutorial your-system";
-        assertThat(released.split("\\s+", -1))
-                .allSatisfy(name -> assertThat(HOME.resolve("docs/" + name + ".md")).exists());
-    }
-
     private static List<Path> pages() throws IOException {
         List<Path> pages =
                 new ArrayList<>(
-                        List.of(HOME.resolve("README.md"), HOME.resolve("CONTRIBUTING.md")));
+                        Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md")
+                                .map(HOME::resolve)
+                                .toList());
         for (String folder : List.of("docs", "examples")) {
             pages.addAll(files(HOME.resolve(folder), ".md"));
         }

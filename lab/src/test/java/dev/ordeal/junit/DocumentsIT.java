@@ -180,7 +180,7 @@ final class DocumentsIT {
     @Tag("landing")
     void nodesThatRanAlreadyRunAfterwards() throws Exception {
         needsPython();
-        carryOut("reference/ordeal-yaml.md");
+        carryOut("reference/attach.md");
     }
 
     @Execution(ExecutionMode.CONCURRENT)
@@ -203,7 +203,7 @@ final class DocumentsIT {
         needsPython();
         needsVirtualTime();
         carryOut(section(Files.readString(DOCS.resolve("your-tests.md")), "Virtual time"));
-        carryOut("reference/virtual-time.md");
+        carryOut("reference/simulation.md");
     }
 
     /// The blocks of one section of the page about the examples, in a copy of their folder.
@@ -467,7 +467,7 @@ final class DocumentsIT {
     @Tag("docker")
     void theServicesOfAComposeFileAreNodes() throws Exception {
         String described =
-                Block.of("reference/ordeal-yaml.md").stream()
+                Block.of("reference/attach.md").stream()
                         .filter(block -> block.file.equals("composed/ordeal.yaml"))
                         .findFirst()
                         .orElseThrow()

@@ -99,7 +99,7 @@ public record Board(
                 # Known bugs in released versions
 
                 Ordeal is tested against known problems of other systems. `./ordeal real-bugs` generates this page from the results in the JSON
-                file next to it. [Real bugs](real-bugs.md) lists our own finds, and has [notes on these results](real-bugs.md#known-bugs).
+                file next to it. [Real bugs](our-findings.md) lists our own finds, and has [notes on these results](our-findings.md#known-bugs).
 
                 ## Reproduced with chosen faults
 

@@ -97,10 +97,10 @@ final class BoardTest {
     /// `-Drewrite=true` regenerates the page.
     @Test
     void publishedPageIsGeneratedFromTheStoredResults() throws IOException {
-        Path page = Path.of(System.getProperty("ordeal.home"), "docs/reference/known-bugs.md");
+        Path page = Path.of(System.getProperty("ordeal.home"), "docs/reference/reproduced-bugs.md");
         Board stored =
                 new ObjectMapper()
-                        .readValue(page.resolveSibling("known-bugs.json").toFile(), Board.class);
+                        .readValue(page.resolveSibling("reproduced-bugs.json").toFile(), Board.class);
         if (System.getProperty("rewrite") != null) {
             Files.writeString(page, stored.page());
         }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The seeds of `docs/reference/known-bugs.md` find their bugs, and nothing where the bug is not.
+/// The seeds of `docs/reference/reproduced-bugs.md` find their bugs, and nothing where the bug is not.
 @Execution(ExecutionMode.CONCURRENT)
 final class RealBugSeedsIT {
     /// The kind of violation that the seed of each bug shows.

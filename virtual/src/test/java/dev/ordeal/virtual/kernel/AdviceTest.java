@@ -75,7 +75,7 @@ final class AdviceTest {
 
     @Test
     void theManualHasTheSameOptions() {
-        assertThat(Path.of("../docs/reference/virtual-time.md"))
+        assertThat(Path.of("../docs/reference/simulation.md"))
                 .content()
                 .contains(Advice.DOCKER_OPTIONS);
     }

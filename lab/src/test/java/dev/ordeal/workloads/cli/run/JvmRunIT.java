@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs `--cluster one-jvm` as docs/reference/virtual-time.md does.
+/// Runs `--cluster one-jvm` as docs/reference/simulation.md does.
 @Timeout(600)
 final class JvmRunIT {
     private final StringWriter out = new StringWriter();
