@@ -14,22 +14,21 @@ final class ApplicationTable {
 
 ## Bugs of applications
 
-These are searched by `ordeal explore operations --system …`, with no fault named and with the programs' default timers. A library runs inside
-a small service. We knew each bug when we wrote the services, operations and checks, which are in `lab/src/main/resources/benchmarks/released`.
-Times are CPU seconds, one for each seed. The first try has no faults, and a few tries without a find prove little, in either version.
+`ordeal explore operations` searches these with no fault named, and with the programs' default timers. A library runs inside a small service.
+We knew each bug when we wrote the services and checks (`lab/src/main/resources/benchmarks/released`), and while we tuned the search. A few tries
+without a find prove little.
 
 `./ordeal real-bugs --rows ID` installs both versions from npm or Maven Central, and searches them. The rows need Node.js 20, and some need Redis,
 Debian's PostgreSQL or a JDK. With `--install VERSION` it only installs that version, and prints the command that searches it.
 
-| row | problem | a violation counts if | affected | result | control | result of control |
-|---|---|---|---|---|---|---|
+| row | problem | a violation counts if | affected | result | control | result of control | other violations |
+|---|---|---|---|---|---|---|---|
 """;
 
     private ApplicationTable() {}
 
     static String section(List<ExploredResult> results) {
         StringBuilder page = new StringBuilder(INTRODUCTION);
-        StringBuilder others = new StringBuilder();
         for (ExploredBug bug : ApplicationBugs.ALL) {
             ExploredResult result =
                     results.stream()
@@ -39,7 +38,7 @@ Debian's PostgreSQL or a JDK. With `--install VERSION` it only installs that ver
             Release control = Objects.requireNonNull(bug.control());
             List<Hunt> controlHunts = Stream.ofNullable(result.control()).toList();
             page.append(
-                    "| [%s](%s) | %s | %s | %s | %s | %s | %s |\n"
+                    "| [%s](%s) | %s | %s | %s | %s | %s | %s | %s |\n"
                             .formatted(
                                     bug.id(),
                                     bug.thread(),
@@ -48,13 +47,8 @@ Debian's PostgreSQL or a JDK. With `--install VERSION` it only installs that ver
                                     bug.faulty().version(),
                                     cell(result.faulty(), "**found**"),
                                     control.version(),
-                                    cell(controlHunts, "**ALARM**")));
-            others.append(otherViolations(bug, bug.faulty(), result.faulty()));
-            others.append(otherViolations(bug, control, controlHunts));
-        }
-        if (!others.isEmpty()) {
-            page.append("\nThe searches also reported these violations, which do not count:\n\n")
-                    .append(others);
+                                    cell(controlHunts, "**ALARM**"),
+                                    result.otherSymptoms()));
         }
         return page.toString();
     }
@@ -81,18 +75,5 @@ Debian's PostgreSQL or a JDK. With `--install VERSION` it only installs that ver
         return "not found in "
                 + effort
                 + (undecided == 0 ? "" : " (" + undecided + " without a verdict)");
-    }
-
-    private static String otherViolations(ExploredBug bug, Release release, List<Hunt> hunts) {
-        return hunts.stream()
-                .flatMap(hunt -> hunt.others().stream())
-                .distinct()
-                .map(symptom ->
-                        "- `%s`, %s: %s\n"
-                                .formatted(
-                                        bug.id(),
-                                        release.version(),
-                                        symptom.replaceFirst("^\\d+ nodes, ", "")))
-                .collect(Collectors.joining());
     }
 }

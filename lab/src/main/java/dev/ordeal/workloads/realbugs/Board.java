@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -96,61 +95,77 @@ public record Board(
         StringBuilder page = new StringBuilder();
         page.append(
                 """
-                # Known bugs in released versions
+                # Bugs of others that Ordeal reproduces
 
-                Ordeal is tested against known problems of other systems. `./ordeal real-bugs` generates this page from the results in the JSON
-                file next to it. [Real bugs](our-findings.md) lists our own finds, and has [notes on these results](our-findings.md#known-bugs).
+                `./ordeal real-bugs` tests Ordeal against problems that others have reported or documented. It generates this page from the JSON
+                file next to it, which has the details of each run. See also [the notes on these results](../inside/performance.md#reproduced-bugs),
+                and [our own findings](our-findings.md).
 
-                ## Reproduced with chosen faults
+                ## With chosen faults
 
-                Each row runs the affected version or mode as real processes, with a workload and faults that we chose for that bug.
+                Each row runs as real processes, with a workload and faults that we chose for it. A *defect* breaks a guarantee of the system; *open*
+                means that we have not tested a fixed version. *Found* counts searches with different seeds, and *after* is the median and the longest
+                load until the violation. The *control* is a version or mode without the bug.
 
-                - A *defect* breaks a guarantee of the system; *open* means that we have not tested a fixed version. A *documented weakness* is
-                  the lack of a guarantee that users often expect.
-                - *Found* counts the searches that found a violation. Each search uses different seeds.
-                - *After* is how long the load had run when the violation occurred: the median and the maximum.
-                - The *control* is a version or mode without the bug. Its run should be valid.
-
-                | problem | kind | affected | found | by check | after | control | result of control |
+                | row | problem | kind | affected | found | after | control | result of control |
                 |---|---|---|---|---|---:|---|---|
                 """);
+        StringBuilder commands = new StringBuilder();
         for (RealBug bug : RealBugs.ALL) {
-            of(bug).ifPresent(result -> page.append(row(bug, result)));
+            of(bug).ifPresent(result -> {
+                page.append(row(bug, result));
+                commands.append("%s    # %s\n".formatted(command(bug), bug.id()));
+            });
         }
-        page.append("\nThe latest run was on ").append(machine).append(".\n");
+        page.append(
+                """
+
+                The latest run was on %s. Each `run` below reproduces its row deterministically:
+
+                ```
+                %s```
+                """
+                        .formatted(machine, commands));
         page.append(ExploredResult.section(explored));
         page.append(ApplicationTable.section(explored));
-        page.append("\n## Runs with chosen faults\n");
-        for (RealBug bug : RealBugs.ALL) {
-            of(bug).ifPresent(result -> page.append(details(bug, result)));
-        }
         return page.toString();
     }
 
+    private static String command(RealBug bug) {
+        return bug.bySeed() == null
+                ? "./ordeal real-bugs --rows " + bug.id()
+                : bug.bySeed().command();
+    }
+
     private static String row(RealBug bug, Result result) {
-        return "| [%s](#%s) | %s | %s | %s | %s |%n"
+        return "| [%s](%s) | %s | %s | %s | %s | %s |\n"
                 .formatted(
-                        bug.what(),
                         bug.id(),
+                        bug.thread(),
+                        bug.what(),
                         bug.kind().words(),
                         bug.red().system(),
-                        red(result.red()),
+                        red(result),
                         green(result.green()));
     }
 
-    private static String red(@Nullable Side red) {
+    private static String red(Result result) {
+        Side red = result.red();
         if (red == null) {
-            return "not run | – | –";
+            String reason =
+                    result.remark() == null
+                            ? ""
+                            : ": " + result.remark().replaceAll("[|\\s]+", " ");
+            return "not run" + reason + " | –";
         }
         return red.violated()
                 ? String.format(
                         Locale.ROOT,
-                        "%s | %s | %.1f s, %.1f s",
+                        "%s | %.1f s, %.1f s",
                         red.found(),
-                        String.join(", ", red.checks()),
                         red.medianSeconds(),
                         red.worstSeconds())
-                : "NOT FOUND | – | –";
+                : "NOT FOUND | –";
     }
 
     private static String green(@Nullable Side green) {
@@ -169,53 +184,5 @@ public record Board(
             return "**violated**: " + String.join(", ", side.checks());
         }
         return side.undecided() ? "undecided" : "valid";
-    }
-
-    private static String details(RealBug bug, Result result) {
-        StringBuilder text = new StringBuilder();
-        text.append("\n### ").append(bug.id()).append("\n\n");
-        text.append(
-                "%s%s. Kind: %s. Source: <%s>. Last run: %s.\n"
-                        .formatted(
-                                bug.what().substring(0, 1).toUpperCase(Locale.ROOT),
-                                bug.what().substring(1),
-                                bug.kind().words(),
-                                bug.thread(),
-                                result.date()));
-        side(text, result.red());
-        side(text, result.green());
-        if (result.remark() != null) {
-            text.append("\nNot run: ").append(result.remark()).append('\n');
-        }
-        if (bug.bySeed() != null) {
-            text.append("\nThis seed reproduces it deterministically, in virtual time:\n\n```\n")
-                    .append(bug.bySeed().command())
-                    .append("\n```\n");
-            bug.quietCommand()
-                    .ifPresent(command ->
-                            text.append("\nThe same run of ")
-                                    .append(Objects.requireNonNull(bug.green()).system())
-                                    .append(" is valid:\n\n```\n")
-                                    .append(command)
-                                    .append("\n```\n"));
-        }
-        return text.toString();
-    }
-
-    private static void side(StringBuilder text, @Nullable Side side) {
-        if (side == null) {
-            return;
-        }
-        String runs = side.runs() == 1 ? "1 run" : side.runs() + " runs";
-        text.append(
-                String.format(
-                        Locale.ROOT,
-                        "\n%s, %s, %,d operations, %.0f s of load: %s\n\n```\n%s\n```\n",
-                        side.system(),
-                        runs,
-                        side.operations(),
-                        side.load(),
-                        side.sentence() == null ? "valid" : side.sentence(),
-                        side.command()));
     }
 }

@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.realbugs;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -55,6 +54,14 @@ public record ExploredResult(String bug, List<Hunt> faulty, @Nullable Hunt contr
         return control == null ? "not run" : (control.found ? "ALARM after " : "") + control.text();
     }
 
+    /// The number of different violations in either version that are not the bug.
+    long otherSymptoms() {
+        return Stream.concat(faulty.stream(), Stream.ofNullable(control))
+                .flatMap(hunt -> hunt.others.stream())
+                .distinct()
+                .count();
+    }
+
     /// The section of the page.
     static String section(List<ExploredResult> results) {
         StringBuilder page =
@@ -63,16 +70,15 @@ public record ExploredResult(String bug, List<Hunt> faulty, @Nullable Hunt contr
 
 ## Found by exploration
 
-These searches get no hint about the bug: the command is just [`ordeal explore WORKLOAD --system …`](explore.md). Times are CPU seconds
-until the bug's symptom appeared, one for each seed. The last column counts the other symptoms that appeared in either version.
+The command of these searches is just [`ordeal explore WORKLOAD --system …`](explore.md), with no fault named. We knew the bugs while we tuned the
+search. Times are CPU seconds until the bug's symptom appeared, one for each seed. The last column counts the other symptoms in either version.
 
-A row runs only if `--rows` names it. Old versions of etcd and Redis, which conda-forge has, must be on the `PATH`, or in a directory such as
+`./ordeal real-bugs --rows ID` runs one. Old versions of etcd, which conda-forge has, must be on the `PATH`, or in a directory such as
 `DIR/etcd-3.4.16/bin` with `--programs DIR`.
 
 | row | problem | affected | found after | control | found in control | other violations |
 |---|---|---|---|---|---|---|
 """);
-        List<String> notRun = new ArrayList<>();
         for (ExploredBug bug : ExploredBug.OF_STORES) {
             ExploredResult result =
                     results.stream()
@@ -80,14 +86,8 @@ A row runs only if `--rows` names it. Old versions of etcd and Redis, which cond
                             .findFirst()
                             .orElse(null);
             if (result == null) {
-                notRun.add("[%s](%s)".formatted(bug.id(), bug.thread()));
                 continue;
             }
-            long others =
-                    Stream.concat(result.faulty.stream(), Stream.ofNullable(result.control))
-                            .flatMap(hunt -> hunt.others.stream())
-                            .distinct()
-                            .count();
             page.append(
                     "| [%s](%s) | %s | %s | %s | %s | %s | %s |\n"
                             .formatted(
@@ -98,12 +98,7 @@ A row runs only if `--rows` names it. Old versions of etcd and Redis, which cond
                                     result.faultyText(),
                                     Objects.toString(bug.control(), "–"),
                                     bug.control() == null ? "–" : result.controlText(),
-                                    others));
-        }
-        if (!notRun.isEmpty()) {
-            page.append("\nThese rows have not been run: ")
-                    .append(String.join(", ", notRun))
-                    .append(".\n");
+                                    result.otherSymptoms()));
         }
         return page.toString();
     }

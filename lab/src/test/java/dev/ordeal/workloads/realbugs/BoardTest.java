@@ -88,10 +88,12 @@ final class BoardTest {
     void pageShowsFoundAndMissedBugs() {
         Board board = new Board("this machine", List.of());
         assertThat(board.with(new Result(BUG.id(), "", ALARM, QUIET, null)).page())
-                .contains("| 3 of 3 | set | 1.5 s, 7.5 s | a | valid (300 s) |")
-                .contains("an element is lost");
+                .contains("| 3 of 3 | 1.5 s, 7.5 s | a | valid (300 s) |")
+                .contains("--seed 1    # " + BUG.id());
         assertThat(board.with(new Result(BUG.id(), "", QUIET, ALARM, null)).page())
-                .contains("| NOT FOUND | – | – | a:weak | **violated**: set (40 s) |");
+                .contains("| NOT FOUND | – | a:weak | **violated**: set (40 s) |");
+        assertThat(board.with(new Result(BUG.id(), "", null, null, "not installed")).page())
+                .contains("| not run: not installed | – | – | – |");
     }
 
     /// `-Drewrite=true` regenerates the page.
@@ -100,7 +102,8 @@ final class BoardTest {
         Path page = Path.of(System.getProperty("ordeal.home"), "docs/reference/reproduced-bugs.md");
         Board stored =
                 new ObjectMapper()
-                        .readValue(page.resolveSibling("reproduced-bugs.json").toFile(), Board.class);
+                        .readValue(
+                                page.resolveSibling("reproduced-bugs.json").toFile(), Board.class);
         if (System.getProperty("rewrite") != null) {
             Files.writeString(page, stored.page());
         }
