@@ -8,6 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,38 +19,50 @@ import org.junit.jupiter.api.Test;
 /// The page of system calls is made from the table; `-Drewrite` writes it.
 final class SystemCallPageTest {
     private static final Path PAGE = Path.of("../docs/reference/system-calls.md");
-    private static final String HEAD =
-            "| call | what happens | handler | limits |\n|---|---|---|---|\n";
+    private static final String HEAD = "| what happens | calls |\n|---|---|\n";
+    private static final String HEAD_OF_LIMITS =
+            "\n## Limits\n\n| calls | limit or reason |\n|---|---|\n";
 
     @Test
-    void thePageHasARowForEachCall() throws IOException {
+    void thePageNamesEachCall() throws IOException {
         String page = Files.readString(PAGE);
-        String rows =
-                Stream.of(SystemCall.values())
-                        .filter(call -> call != SystemCall.UNKNOWN)
-                        .sorted(Comparator.comparing(SystemCall::toString))
-                        .map(SystemCallPageTest::row)
-                        .collect(Collectors.joining());
-        String expected = page.substring(0, page.indexOf(HEAD)) + HEAD + rows;
+        StringBuilder expected = new StringBuilder(page.substring(0, page.indexOf(HEAD)) + HEAD);
+        new TreeMap<>(callsBy(SystemCallPageTest::treatment))
+                .forEach((treatment, calls) ->
+                        expected.append("| %s | %s |\n".formatted(treatment, calls)));
+        expected.append(HEAD_OF_LIMITS);
+        Map<String, String> limits = callsBy(Row::note);
+        limits.remove("");
+        limits.forEach((note, calls) -> expected.append("| %s | %s |\n".formatted(calls, note)));
         if (System.getProperty("rewrite") != null) {
             Files.writeString(PAGE, expected);
         }
 
-        assertThat(PAGE).hasContent(expected);
+        assertThat(PAGE).hasContent(expected.toString());
     }
 
-    private static String row(SystemCall call) {
-        Row row = SystemCallTable.row(call);
-        String treatment =
-                switch (row.treatment()) {
-                    case Row.Simulated simulated ->
-                            "simulated | `" + simulated.handlers().getSimpleName() + "`";
-                    case Row.Passed() -> "passed |";
-                    case Row.NotIntercepted() -> "not intercepted |";
-                    case Row.Refused(Errno errno, boolean isLogged) ->
-                            "`" + errno + (isLogged ? "`, logged |" : "` |");
-                    case Row.RefusedByFilter(Errno errno) -> "`" + errno + "` |";
-                };
-        return "| `%s` | %s | %s |\n".formatted(call, treatment, row.note());
+    /// The names of the calls for each value of a column, in alphabetical order.
+    private static Map<String, String> callsBy(Function<Row, String> column) {
+        return Stream.of(SystemCall.values())
+                .filter(call -> call != SystemCall.UNKNOWN)
+                .sorted(Comparator.comparing(SystemCall::toString))
+                .collect(
+                        Collectors.groupingBy(
+                                call -> column.apply(SystemCallTable.row(call)),
+                                LinkedHashMap::new,
+                                Collectors.mapping(
+                                        call -> "`" + call + "`", Collectors.joining(", "))));
+    }
+
+    private static String treatment(Row row) {
+        return switch (row.treatment()) {
+            case Row.Simulated simulated ->
+                    "simulated by `" + simulated.handlers().getSimpleName() + "`";
+            case Row.Passed() -> "passed";
+            case Row.NotIntercepted() -> "not intercepted";
+            case Row.Refused(Errno errno, boolean isLogged) ->
+                    "`" + errno + (isLogged ? "`, logged" : "`");
+            case Row.RefusedByFilter(Errno errno) -> "`" + errno + "`";
+        };
     }
 }
