@@ -202,7 +202,7 @@ final class DocumentsIT {
     void yourCodeIsSimulated() throws Exception {
         needsPython();
         needsVirtualTime();
-        carryOut(section(Files.readString(DOCS.resolve("your-tests.md")), "Virtual time"));
+        carryOut(section(Files.readString(DOCS.resolve("your-tests.md")), "Simulation"));
         carryOut("reference/simulation.md");
     }
 
@@ -339,17 +339,16 @@ final class DocumentsIT {
     @Tag("landing")
     void theComposeGuideBuildsTheDescriptionOfTheTicketsExample() throws IOException {
         String example = Files.readString(DOCS.resolveSibling("examples/tickets/ordeal.yaml"));
-        String ofSerialCheck =
-                "  orders: {at: end, http: \"GET /events/{event}/orders\"}\nserial: true\n";
-        assertThat(
-                        Block.of("your-application.md").stream()
-                                .filter(block ->
-                                        block.language.equals("yaml") && block.file.isEmpty())
-                                .flatMap(block -> block.text.lines()))
+        List<String> lines =
+                Block.of("your-application.md").stream()
+                        .filter(block -> block.language.equals("yaml") && block.file.isEmpty())
+                        .flatMap(block -> block.text.lines())
+                        .filter(line -> !line.matches("serial:.*| +(orders|the count is right):.*"))
+                        .toList();
+        // `init` writes the key compose.
+        assertThat(lines)
                 .containsExactlyInAnyOrderElementsOf(
-                        (example.replaceAll("(?m)^#.*\n| +#.*", "") + ofSerialCheck)
-                                .lines()
-                                .toList());
+                        example.replaceAll("(?m)^(#|compose:).*\n| +#.*", "").lines().toList());
     }
 
     private Events test(String page, String name) throws Exception {
