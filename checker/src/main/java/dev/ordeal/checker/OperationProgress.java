@@ -14,9 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// [Progress] for operations whose meaning only the user knows: after healing each kind is answered again, and so is each operation of the
 /// end, and each key that was [probed][KeyProbe].
@@ -107,7 +109,9 @@ final class OperationProgress {
         Operation telling = tried.get(Math.max(0, tried.size() - 2));
         long waited = tried.getLast().invokedNanos() - tried.getFirst().invokedNanos();
         String sentence = sentence(what, tried.size(), String.valueOf(telling.error()));
-        if (history.errorKind(telling.index()) == ErrorKind.REJECTED) {
+        if (history.errorKind(telling.index()) == ErrorKind.REJECTED
+                || (history.responses(telling.index()).isInternalError()
+                        && isDeleted(telling.key()))) {
             open.add(sentence + " (if that is a regular answer, list it under refused)");
         } else if (hadWorked && waited >= run.expectations().progressNanos() / 2) {
             List<Operation> last = tried.subList(Math.max(0, tried.size() - SHOWN), tried.size());
@@ -120,6 +124,22 @@ final class OperationProgress {
         } else {
             open.add(sentence);
         }
+    }
+
+    /// Whether some kind of operation has failed because the key's object does not exist, and not succeeded on it since.
+    private boolean isDeleted(@Nullable Object key) {
+        Set<String> notFound = new HashSet<>();
+        for (Operation operation : history.operations()) {
+            if (!Objects.equals(key, operation.key())) {
+                continue;
+            }
+            if (operation.outcome() == Outcome.OK) {
+                notFound.remove(operation.f());
+            } else if (history.responses(operation.index()).isNotFound()) {
+                notFound.add(operation.f());
+            }
+        }
+        return !notFound.isEmpty();
     }
 
     private void judge(KeyProbe probe) {

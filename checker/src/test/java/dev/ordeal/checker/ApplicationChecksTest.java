@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.LegacyErrors;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
 import java.util.List;
@@ -117,6 +118,26 @@ final class ApplicationChecksTest {
         assertThat(violated.evidence().getFirst().operations()).containsExactly(1);
         assertThat(violated.sentence().contains("idle_in_transaction_session_timeout"))
                 .isEqualTo(namesLocks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"404, 500, undecided", "409, 500, violated", "404, 503, violated"})
+    void anInternalErrorAboutADeletedObjectIsNotALackOfProgress(
+            int ofOther, int status, String verdict) {
+        ok("order", "k1");
+        responds("rename", ofOther);
+        enter(RunPhase.HEAL);
+        for (int i = 0; i < 5; i++) {
+            responds("order", status);
+        }
+        assertThat(verdict(OperationProgress.NAME).label()).isEqualTo(verdict);
+    }
+
+    private void responds(String f, int status) {
+        long process = invoke(f, "k1", new Result.Unknown());
+        List<Responses.Response> all = List.of(new Responses.Response(1, 1, status));
+        log.responded(now, process, new Responses(status, all, ErrorKind.ofStatus(status), 0, ""));
+        log.info(now, process, f, "k1", "HTTP " + status);
     }
 
     @Test

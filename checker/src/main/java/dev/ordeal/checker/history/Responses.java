@@ -60,6 +60,16 @@ public record Responses(
         return List.copyOf(byStep.values());
     }
 
+    /// Whether the application says that the object of the request does not exist.
+    public boolean isNotFound() {
+        return status == 404 || status == 410;
+    }
+
+    /// Many applications answer so if the object of a request was deleted. A proxy or an overloaded server has other statuses.
+    public boolean isInternalError() {
+        return status == 500;
+    }
+
     public Responses with(@Nullable ErrorKind kind) {
         return new Responses(status, all, kind, retryAfterSeconds, nextPage);
     }

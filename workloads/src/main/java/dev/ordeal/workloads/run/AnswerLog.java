@@ -1,12 +1,15 @@
 package dev.ordeal.workloads.run;
 
 import dev.ordeal.checker.history.ErrorKind;
+import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +30,20 @@ final class AnswerLog {
     /// earlier may have had a lock before the failed one took it.
     private final Map<Target, Failure> failures = new LinkedHashMap<>();
 
+    /// The targets that have failed because their object does not exist, and not succeeded since.
+    private final Set<Target> notFound = new HashSet<>();
+
     AnswerLog(Workload workload) {
         this.workload = workload;
     }
 
     void add(Operation operation, long beganNanos, long endedNanos, CallResult result) {
         Target target = new Target(operation.f(), operation.key());
+        if (result.completion() instanceof Completion.Ok) {
+            notFound.remove(target);
+        } else if (result.responses().isNotFound()) {
+            notFound.add(target);
+        }
         if (result.isAnswerIn(workload)) {
             answeredNanos.merge(operation.f(), beganNanos, Math::max);
             failures.computeIfPresent(
@@ -62,9 +73,17 @@ final class AnswerLog {
         return last.values().stream()
                 .filter(failure ->
                         answeredNanos.getOrDefault(failure.target.f, Long.MAX_VALUE) < sinceNanos)
-                .filter(failure -> !failure.result.isRejection())
+                .filter(failure -> !isRejection(failure))
                 .map(Failure::target)
                 .toList();
+    }
+
+    /// An internal error counts as one if the key's object was deleted.
+    private boolean isRejection(Failure failure) {
+        return failure.result.isRejection()
+                || (failure.result.responses().isInternalError()
+                        && notFound.stream()
+                                .anyMatch(gone -> Objects.equals(gone.key, failure.target.key)));
     }
 
     /// The targets that still owe an answer, although their kind was answered since this time.
@@ -73,6 +92,7 @@ final class AnswerLog {
                 .filter(failure ->
                         answeredNanos.getOrDefault(failure.target.f, Long.MIN_VALUE) >= sinceNanos)
                 .filter(failure -> failure.target.key != null && failure.result.isUnserved())
+                .filter(failure -> !isRejection(failure))
                 .map(Failure::target)
                 .toList();
     }
@@ -80,8 +100,7 @@ final class AnswerLog {
     /// The kinds that have worked before, and failed since this time other than by a rejection.
     Set<String> failingKinds(long sinceNanos) {
         return failures.values().stream()
-                .filter(failure ->
-                        failure.endedNanos >= sinceNanos && !failure.result.isRejection())
+                .filter(failure -> failure.endedNanos >= sinceNanos && !isRejection(failure))
                 .map(failure -> failure.target.f)
                 .filter(answeredNanos::containsKey)
                 .collect(Collectors.toSet());

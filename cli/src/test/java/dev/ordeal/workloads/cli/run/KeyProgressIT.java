@@ -65,6 +65,12 @@ final class KeyProgressIT {
     }
 
     @Test
+    void anInternalErrorIsAnAnswerOnlyIfTheObjectOfItsKeyIsGone() throws IOException {
+        assertThat(run(1, "9999, 500, k3", "")).contains("\"work of k3\" did not succeed");
+        run(0, "9999, 500, k3", "  look: {http: \"PUT /gone/{key}\", refused: [404]}\n");
+    }
+
+    @Test
     void aWholeKindGetsTheSameTime() throws IOException {
         assertThat(run(0, "200, 503, k1, k2, k3", "")).contains("Warning: recovery was slow");
     }

@@ -1,4 +1,5 @@
-"""locks.py PORT SECONDS STATUS KEY...: the tenth request for one of these keys leaves it locked for so long. Until then it answers STATUS."""
+"""locks.py PORT SECONDS STATUS KEY...: the tenth request for one of these keys leaves it locked for so long. Until then it answers STATUS,
+and /gone/KEY answers 404."""
 import collections, json, socket, sys, time
 
 port, seconds, locked_status = map(int, sys.argv[1:4])
@@ -10,7 +11,9 @@ while True:
         if not words:
             continue
         status, answer = 200, done
-        if words[0] == "POST":
+        if words[1].startswith("/gone/"):
+            status = 404 if locked_until.get(words[1].split("/")[-1]) else 200
+        elif words[0] == "POST":
             key = words[1].split("/")[-1]
             requests[key] += 1
             if key in sys.argv[4:] and requests[key] == 10:
