@@ -2,6 +2,7 @@ package dev.ordeal.checker.serial;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Outcome;
 import java.util.List;
 import java.util.NavigableMap;
 
@@ -31,7 +32,7 @@ record KeyHistory(
 
     enum Answer {
         DONE,
-        /// Any 4xx, or what the description lists as refused or failed.
+        /// Any 4xx, a body that reports an error, or what the description lists as refused or failed.
         REFUSED,
         /// Another response of the application, such as 500.
         ERROR,
@@ -47,7 +48,8 @@ record KeyHistory(
 
         String answerText() {
             if (status > 0) {
-                return "HTTP " + status;
+                boolean hidesError = answer != Answer.DONE && operation.outcome() == Outcome.OK;
+                return "HTTP " + status + (hidesError ? " with an error" : "");
             }
             return switch (answer) {
                 case DONE -> "done";

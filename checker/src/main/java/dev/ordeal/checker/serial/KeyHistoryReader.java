@@ -3,6 +3,7 @@ package dev.ordeal.checker.serial;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.history.ErrorKind;
 import dev.ordeal.checker.history.History;
@@ -21,10 +22,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Collects the operations of each serial episode of a history.
@@ -42,6 +45,8 @@ final class KeyHistoryReader {
     /// By route, how many effects belong to earlier episodes.
     private final Map<String, Integer> attributedEffects = new HashMap<>();
 
+    private final Map<String, Draft> drafts = new LinkedHashMap<>();
+
     KeyHistoryReader(SerialCheck check, History history) {
         this.check = check;
         this.history = history;
@@ -57,7 +62,6 @@ final class KeyHistoryReader {
 
     /// Call it once.
     List<KeyHistory> read() {
-        Map<String, Draft> drafts = new LinkedHashMap<>();
         for (EpisodeRecord episode : EpisodeRecord.allIn(history)) {
             Purpose.ofLabel(episode.purpose())
                     .ifPresent(purpose ->
@@ -72,7 +76,7 @@ final class KeyHistoryReader {
         int index = operation.index();
         int status = history.responses(index).status();
         if (operation.outcome() == Outcome.OK) {
-            return Answer.DONE;
+            return reportsError(operation) ? Answer.REFUSED : Answer.DONE;
         }
         if (history.observed(index)
                 || history.errorKind(index) == ErrorKind.REJECTED
@@ -83,6 +87,19 @@ final class KeyHistoryReader {
                 history.responses(index).all().isEmpty()
                         && history.errorKind(index) != ErrorKind.OTHER;
         return NO_ANSWER.contains(status) && !isSqlError ? Answer.NONE : Answer.ERROR;
+    }
+
+    /// JSON-RPC and similar protocols answer a failed request with the status 200.
+    private static boolean reportsError(Operation operation) {
+        if (!(operation.result() instanceof Result.Value(Map<?, ?> body))) {
+            return false;
+        }
+        JsonNode json = JSON.valueToTree(body);
+        return Stream.of(json.path("error"), json.path("errors"))
+                        .anyMatch(error ->
+                                error.isTextual() ? !error.asText().isEmpty() : !error.isEmpty())
+                || Stream.of(json.path("ok"), json.path("success"))
+                        .anyMatch(BooleanNode.FALSE::equals);
     }
 
     private Sent sent(Operation operation, String key) {
@@ -195,26 +212,44 @@ final class KeyHistoryReader {
                     }
                 }
             }
-            effects.forEach((route, rows) ->
-                    results.put(SerialCheck.OUTSIDE + "/" + route, rows.deepCopy()));
+            putEffects(results);
             if (problems.isEmpty()) {
                 rounds.add(new Reads(nanos, results, statuses, List.copyOf(reads)));
             }
             return problems.values().stream().findFirst();
         }
 
-        /// A stub returns all effects of the run. Those since its last read belong to this episode.
+        private void putEffects(Map<String, JsonNode> results) {
+            effects.forEach((route, rows) ->
+                    results.put(SerialCheck.OUTSIDE + "/" + route, rows.deepCopy()));
+        }
+
+        /// A stub returns all effects of the run. Those since its last read belong to this episode, unless they name an earlier key.
         private void addEffects(String route, Operation read) {
             if (read.result() instanceof Result.Value(List<?> all)) {
-                ArrayNode own = effects.computeIfAbsent(route, name -> JSON.createArrayNode());
                 all.stream()
                         .skip(attributedEffects.getOrDefault(route, 0))
                         .map(JSON::<JsonNode>valueToTree)
-                        .forEach(own::add);
+                        .forEach(effect -> ownerOf(effect).addEffect(route, effect));
                 attributedEffects.put(route, all.size());
             } else {
                 addFlaw("the effects at %s could not be read".formatted(route));
             }
+        }
+
+        private Draft ownerOf(JsonNode effect) {
+            List<String> named = SerialKeys.allIn(effect.toString());
+            return named.contains(first.key())
+                    ? this
+                    : named.stream()
+                            .map(drafts::get)
+                            .filter(Objects::nonNull)
+                            .findFirst()
+                            .orElse(this);
+        }
+
+        private void addEffect(String route, JsonNode effect) {
+            effects.computeIfAbsent(route, name -> JSON.createArrayNode()).add(effect);
         }
 
         private void addFlaw(String why) {
@@ -222,6 +257,9 @@ final class KeyHistoryReader {
         }
 
         KeyHistory finished() {
+            if (!rounds.isEmpty()) {
+                putEffects(rounds.getLast().results());
+            }
             return new KeyHistory(
                     first.key(), purpose, first.fault(), first.reached(), requests, rounds, flaw);
         }

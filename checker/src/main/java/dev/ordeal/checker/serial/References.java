@@ -105,6 +105,16 @@ final class References {
         return unstable.or(this::brokenRead);
     }
 
+    /// Why the reads may not show an effect although they return it: a text, such as a page, is one field.
+    Optional<String> randomRead() {
+        return noise.random().stream()
+                .filter(field -> field.path().equals(field.read()))
+                .findFirst()
+                .map(field ->
+                        "the read %s returns one value, which differs between equal serial runs: read JSON, or select what matters with  result: {pattern: …}"
+                                .formatted(field.path()));
+    }
+
     /// 404 is the usual answer for what another operation would create.
     private Optional<String> brokenRead() {
         return states.values().iterator().next().values().entrySet().stream()

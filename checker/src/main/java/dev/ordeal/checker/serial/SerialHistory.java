@@ -108,7 +108,7 @@ public final class SerialHistory {
                 changed.stream()
                         .anyMatch(field ->
                                 !early.after(with).at(field).equals(late.after(with).at(field))),
-                changed.isEmpty() ? late.doubt().orElse("") : "");
+                changed.isEmpty() ? late.doubt().or(late::randomRead).orElse("") : "");
     }
 
     private static Optional<String> whyNotDone(KeyHistory episode) {
@@ -116,7 +116,7 @@ public final class SerialHistory {
                 .filter(sent -> !sent.isDone())
                 .findFirst()
                 .map(sent ->
-                        "on a fresh key, %s gets %s: create what it needs with  at: start, or add  without: [%s]  under serial"
+                        "on a fresh key, %s gets %s: create what it needs with  at: start  or in earlier  steps, or add  without: [%s]  under serial"
                                 .formatted(
                                         sent.actor().name(),
                                         sent.answerText(),

@@ -1,8 +1,8 @@
 package dev.ordeal.checker.serial;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The keys and `{value}`s of serial episodes. Each has the number of its episode, which makes it unique in the run, and lets the check
@@ -48,13 +48,12 @@ public final class SerialKeys {
 
     /// Whether a text mentions one of these keys or its values, and not the given one.
     static boolean isOfOtherKey(String text, String key, Set<String> keys) {
-        boolean mentionsOther = false;
-        for (Matcher found = NUMBER.matcher(text); found.find(); ) {
-            if (found.group().equals(number(key))) {
-                return false;
-            }
-            mentionsOther |= keys.contains("k" + found.group());
-        }
-        return mentionsOther;
+        List<String> named = allIn(text);
+        return !named.contains(key) && named.stream().anyMatch(keys::contains);
+    }
+
+    /// The keys that a text mentions, also through their values.
+    static List<String> allIn(String text) {
+        return NUMBER.matcher(text).results().map(found -> "k" + found.group()).toList();
     }
 }

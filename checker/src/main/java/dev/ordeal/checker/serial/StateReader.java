@@ -39,14 +39,32 @@ final class StateReader {
     }
 
     private void addNames(JsonNode json, String key, Map<String, String> firstKeys) {
-        json.fieldNames()
-                .forEachRemaining(name -> {
-                    String common = SerialKeys.renamed(name, key, SerialKeys.COMMON_KEY);
-                    if (!firstKeys.computeIfAbsent(common, first -> key).equals(key)) {
-                        sharedNames.add(common);
-                    }
-                });
-        json.forEach(child -> addNames(child, key, firstKeys));
+        for (var member : ownMembers(json, key)) {
+            String common = SerialKeys.renamed(member.getKey(), key, SerialKeys.COMMON_KEY);
+            if (!firstKeys.computeIfAbsent(common, first -> key).equals(key)) {
+                sharedNames.add(common);
+            }
+            addNames(member.getValue(), key, firstKeys);
+        }
+        if (json.isArray()) {
+            ownElements(json, key).forEach(element -> addNames(element, key, firstKeys));
+        }
+    }
+
+    /// An object may list the data of all keys by their names or ids.
+    private List<Map.Entry<String, JsonNode>> ownMembers(JsonNode object, String key) {
+        return object.propertyStream()
+                .filter(member -> {
+                    boolean mayBeId = member.getKey().chars().anyMatch(Character::isDigit);
+                    return !mayBeId || !SerialKeys.isOfOtherKey(member.toString(), key, allKeys);
+                })
+                .toList();
+    }
+
+    private List<JsonNode> ownElements(JsonNode list, String key) {
+        return list.valueStream()
+                .filter(row -> !SerialKeys.isOfOtherKey(row.toString(), key, allKeys))
+                .toList();
     }
 
     State read(String key, KeyHistory.Reads round, Noise noise) {
@@ -85,18 +103,16 @@ final class StateReader {
 
         private String addMembers(String path, JsonNode object) {
             List<String> members = new ArrayList<>();
-            for (var member : object.properties()) {
+            for (var member : ownMembers(object, key)) {
                 String name = common(member.getKey());
                 if (sharedNames.contains(name)) {
                     name = name.replace("~", "~0").replace("/", "~1");
                 } else {
                     name = ID;
                 }
-                if (!SerialKeys.isOfOtherKey(member.getKey(), key, allKeys)) {
-                    String text = add(path + "/" + name, member.getValue());
-                    if (!text.isEmpty()) {
-                        members.add(name + ": " + text);
-                    }
+                String text = add(path + "/" + name, member.getValue());
+                if (!text.isEmpty()) {
+                    members.add(name + ": " + text);
                 }
             }
             Collections.sort(members);
@@ -104,10 +120,7 @@ final class StateReader {
         }
 
         private String addElements(String path, JsonNode list) {
-            List<JsonNode> own =
-                    list.valueStream()
-                            .filter(row -> !SerialKeys.isOfOtherKey(row.toString(), key, allKeys))
-                            .toList();
+            List<JsonNode> own = ownElements(list, key);
             if (own.isEmpty()
                     || put(new Field(path, Aspect.LENGTH), Integer.toString(own.size()))
                             .isEmpty()) {

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /// One request that races with itself, or is retried. A test states what the read returns after none, one and two of them in turn.
@@ -28,6 +31,7 @@ final class SerialCheckTest {
     private int secondStatus = 200;
     private int rounds = 3;
     private IntFunction<Reply> serial = done -> count(done);
+    private UnaryOperator<Reply> listed = UnaryOperator.identity();
 
     private static Reply count(long count) {
         return new Reply(200, Map.of("count", count));
@@ -38,7 +42,7 @@ final class SerialCheckTest {
     }
 
     private void read(Reply reply) {
-        log.send("item", null, () -> reply);
+        log.send("item", null, () -> listed.apply(reply));
         stubs.forEach(route ->
                 log.send(
                         SerialCheck.readOfStub(route),
@@ -76,13 +80,17 @@ final class SerialCheckTest {
     }
 
     private Runnable race(int held, int overtaking, Reply read) {
+        return race(Reply.of(held), overtaking, read);
+    }
+
+    private Runnable race(Reply held, int overtaking, Reply read) {
         return () -> {
             log.send(
                     "add",
                     null,
                     () -> {
                         log.send("add", null, () -> Reply.of(overtaking));
-                        return Reply.of(held);
+                        return held;
                     });
             log.end(Purpose.RACE, true, () -> read(read));
         };
@@ -168,6 +176,36 @@ final class SerialCheckTest {
 
         assertThat(result.hasPassed()).isTrue();
         assertThat(result.notes()).singleElement().asString().contains("add got HTTP 500");
+    }
+
+    @Test
+    void aRequestWhoseBodyReportsAnErrorNeedNotCount() {
+        Function<Object, Verdict> afterAnswer =
+                body -> new SerialCheckTest().judgeRace(new Reply(200, body), count(1)).verdict();
+
+        assertThat(List.of(Map.of("error", Map.of("code", "conflict")), Map.of("ok", false)))
+                .map(afterAnswer)
+                .hasOnlyElementsOfType(Verdict.Valid.class);
+        assertThat(List.of(Map.of("errors", List.of()), Map.of("error", false, "ok", true)))
+                .map(afterAnswer)
+                .hasOnlyElementsOfType(Verdict.Violated.class);
+    }
+
+    private Finding judgeRace(Reply held, Reply read) {
+        return judge(race(held, 200, read));
+    }
+
+    @Test
+    void theObjectsOfOtherKeysAreLeftOutOfAMapByIds() {
+        Map<String, Object> byId = new TreeMap<>();
+        listed =
+                reply -> {
+                    byId.put("id" + byId.size(), Map.of("of", log.key, "data", reply.body()));
+                    return new Reply(200, Map.copyOf(byId));
+                };
+
+        assertThat(judge(race(200, 200, count(1))).verdict().sentence())
+                .contains("item/{id}/data/count is 1");
     }
 
     @Test
@@ -312,6 +350,22 @@ final class SerialCheckTest {
     @Test
     void aRetryThatIsRefusedWithNothingDoneDoesNotPass() {
         assertNotCompared(judge(retry(count(0), 409, count(0))), "the retry got HTTP 409");
+    }
+
+    @Test
+    void aLateEffectAtAStubBelongsToTheKeyThatItNames() {
+        stubs = List.of("charges");
+        secondStatus = 409;
+        serial = done -> count(Math.min(done, 1));
+        Runnable chargesAgainLater =
+                () -> {
+                    charges.add(Map.of("order", log.key));
+                    retry(count(1), 409, count(1)).run();
+                    charges.add(Map.of("order", log.key));
+                };
+
+        assertThat(judge(chargesAgainLater).verdict().sentence())
+                .startsWith("duplicate: after interrupted add, outside/charges");
     }
 
     @Test
