@@ -54,6 +54,18 @@ record RequestTrace(List<Point> holds, List<Point> crashes, boolean writes, long
             return isNamedCall() && !isForwarding;
         }
 
+        private boolean isToDatabase() {
+            return isNamedCall() && !HTTP_CALL.matcher(event).lookingAt();
+        }
+
+        private boolean isDurable() {
+            return event.matches("(fsync|rename|unlink) .*");
+        }
+
+        private List<String> link() {
+            return List.of(service, peer);
+        }
+
         private CallEffect effect() {
             return CallEffect.of(event.substring(Event.CALL.length() + 1));
         }
@@ -62,33 +74,54 @@ record RequestTrace(List<Point> holds, List<Point> crashes, boolean writes, long
     /// @param references equal ones, whose first request is the one to trace. Only what all of them have counts, since background jobs
     ///     make calls too
     static RequestTrace of(List<EpisodeRecord> references, List<Event> events, Services services) {
-        List<Point> untilAnswer =
-                common(references, events, services, EpisodeRecord::recoveryNanos);
-        List<Point> untilReads = common(references, events, services, EpisodeRecord::readsNanos);
-        List<Point> messages = untilAnswer.stream().filter(point -> !point.isOfDisk()).toList();
+        EpisodeRecord first = references.getFirst();
+        return of(
+                common(references, events, services, EpisodeRecord::recoveryNanos),
+                common(references, events, services, EpisodeRecord::readsNanos),
+                first.recoveryNanos() - first.requestsNanos());
+    }
+
+    /// @param untilAnswer the events of the request
+    /// @param untilReads the same, and those of the work that follows it
+    static RequestTrace of(List<Point> untilAnswer, List<Point> untilReads, long nanos) {
+        List<Point> messages =
+                untilAnswer.stream()
+                        .filter(point -> !point.isOfDisk() && !point.isForwarding)
+                        .toList();
         List<Point> writes = writes(untilAnswer, true);
         // A database has disk events of its own, but the race is in its caller.
         Set<String> stores =
                 messages.stream()
-                        .filter(point -> !point.isForwarding)
+                        .filter(Point::isToDatabase)
                         .map(Point::peer)
                         .collect(Collectors.toSet());
         List<Point> ofDisk =
                 untilAnswer.stream()
                         .filter(point -> point.isOfDisk() && !stores.contains(point.service))
                         .toList();
-        List<Point> holds = new ArrayList<>(spread(writes, MAX_HOLDS));
-        holds.addAll(
-                spread(ofDisk.stream().filter(point -> point.nth == 1).toList(), MAX_UNDECODED));
-        if (holds.isEmpty()) {
-            holds.addAll(spread(messages, MAX_HOLDS));
-        }
-        EpisodeRecord first = references.getFirst();
+        List<Point> holds =
+                new ArrayList<>(spread(writes.isEmpty() ? messages : writes, MAX_HOLDS));
+        holds.addAll(diskHolds(ofDisk));
         return new RequestTrace(
                 holds,
                 crashes(untilAnswer, untilReads, ofDisk),
                 !writes.isEmpty() || !ofDisk.isEmpty(),
-                first.recoveryNanos() - first.requestsNanos());
+                nanos);
+    }
+
+    /// The first event of each kind, and those that may begin a later transaction of an embedded database.
+    private static List<Point> diskHolds(List<Point> ofDisk) {
+        List<Point> first = ofDisk.stream().filter(point -> point.nth == 1).toList();
+        List<Point> later =
+                IntStream.range(1, ofDisk.size())
+                        .filter(i -> ofDisk.get(i - 1).isDurable())
+                        .mapToObj(ofDisk::get)
+                        .filter(point -> point.nth > 1 && !point.isDurable())
+                        .toList();
+        return Stream.concat(
+                        spread(first, MAX_UNDECODED).stream(),
+                        spread(later, MAX_UNDECODED).stream())
+                .toList();
     }
 
     /// After the last effect of the request itself, nothing is left to do. A job in the background may still be handed out again.
@@ -96,10 +129,7 @@ record RequestTrace(List<Point> holds, List<Point> crashes, boolean writes, long
             List<Point> untilAnswer, List<Point> untilReads, List<Point> ofDisk) {
         List<Point> effects = new ArrayList<>(writes(untilReads, false));
         writes(untilAnswer, false).reversed().stream().findFirst().ifPresent(effects::remove);
-        List<Point> durable =
-                ofDisk.stream()
-                        .filter(point -> point.event.matches("(fsync|rename|unlink) .*"))
-                        .toList();
+        List<Point> durable = ofDisk.stream().filter(Point::isDurable).toList();
         return Stream.concat(
                         spread(effects, MAX_CRASHES).stream(),
                         spread(durable, MAX_UNDECODED).stream())
@@ -109,24 +139,24 @@ record RequestTrace(List<Point> holds, List<Point> crashes, boolean writes, long
     /// Each write outside a transaction, and the commit of each transaction that writes.
     private static List<Point> writes(List<Point> points, boolean includesFirstOfTransaction) {
         List<Point> writes = new ArrayList<>();
-        Set<String> inTransaction = new HashSet<>();
-        Set<String> haveWritten = new HashSet<>();
+        Set<List<String>> inTransaction = new HashSet<>();
+        Set<List<String>> haveWritten = new HashSet<>();
         for (Point point : points.stream().filter(Point::isCall).toList()) {
             boolean counts =
                     switch (point.effect()) {
                         case READ -> false;
                         case BEGIN -> {
-                            inTransaction.add(point.service);
+                            inTransaction.add(point.link());
                             yield false;
                         }
                         case PUBLISH -> true;
                         case WRITE ->
-                                !inTransaction.contains(point.service)
-                                        || (haveWritten.add(point.service)
+                                !inTransaction.contains(point.link())
+                                        || (haveWritten.add(point.link())
                                                 && includesFirstOfTransaction);
                         case COMMIT, ROLLBACK -> {
-                            boolean wasOpen = inTransaction.remove(point.service);
-                            yield (haveWritten.remove(point.service) || !wasOpen)
+                            boolean wasOpen = inTransaction.remove(point.link());
+                            yield (haveWritten.remove(point.link()) || !wasOpen)
                                     && point.effect() == CallEffect.COMMIT;
                         }
                     };
