@@ -173,9 +173,9 @@ final class RequestSurvey {
                     pairing(
                             supply.repeated(request, limit - 1),
                             request,
-                            Copy.FIRST,
+                            Copy.repetition(limit - 1),
                             request,
-                            Copy.SECOND));
+                            Copy.repetition(limit)));
         }
         return pairings;
     }

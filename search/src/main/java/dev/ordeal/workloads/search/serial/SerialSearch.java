@@ -5,6 +5,7 @@ import dev.ordeal.checker.serial.PairResult;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.search.serial.Suspects.Suspect;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -40,8 +41,8 @@ public final class SerialSearch {
         CONFIRMATION
     }
 
-    /// @param anomalies those that a confirmation is for
-    private record Assignment(Stage stage, SerialTry planned, List<Anomaly> anomalies) {}
+    /// @param suspects those that a confirmation is for
+    private record Assignment(Stage stage, SerialTry planned, List<Suspect> suspects) {}
 
     private final RequestSupply supply;
     private final RequestSurvey survey;
@@ -54,7 +55,7 @@ public final class SerialSearch {
 
     private final Deque<List<Interference>> retries = new ArrayDeque<>();
     private final Set<Interference> plannedAgain = new HashSet<>();
-    private final Set<String> suspected = new HashSet<>();
+    private final Suspects suspects = new Suspects();
     private final Map<Integer, Assignment> running = new HashMap<>();
 
     /// Begins with the survey.
@@ -73,6 +74,7 @@ public final class SerialSearch {
     /// Whether it has races or confirmations to hand out, now or after the tries that are running. These come before other faults.
     public boolean isUrgent() {
         return !ready.isEmpty()
+                || suspects.areWaiting()
                 || !races.isEmpty()
                 || running.values().stream()
                         .anyMatch(assigned ->
@@ -89,6 +91,7 @@ public final class SerialSearch {
     public Optional<List<Episode>> assign(int index) {
         Optional<Assignment> next =
                 Optional.ofNullable(ready.poll())
+                        .or(this::confirmation)
                         .or(() ->
                                 screening(
                                         races, batch -> SerialTry.size(batch) <= EPISODES_PER_TRY))
@@ -99,6 +102,17 @@ public final class SerialSearch {
                                                 retries, batch -> batch.size() <= RETRIES_PER_TRY));
         next.ifPresent(assigned -> running.put(index, assigned));
         return next.map(assigned -> assigned.planned.episodes);
+    }
+
+    private Optional<Assignment> confirmation() {
+        List<Suspect> taken = suspects.take();
+        if (taken.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Interference> showing =
+                taken.stream().flatMap(suspect -> suspect.now().stream()).toList();
+        return Optional.of(
+                new Assignment(Stage.CONFIRMATION, SerialTry.confirming(supply, showing), taken));
     }
 
     private Optional<Assignment> screening(
@@ -159,7 +173,9 @@ public final class SerialSearch {
             if (!missed.isEmpty()) {
                 (planned.hasRetries() ? retries : races).add(missed);
             }
-            planConfirmation(planned, result.anomalies());
+            for (Anomaly anomaly : result.anomalies()) {
+                suspects.add(anomaly, anomaly.keys().stream().map(planned.tested::get).toList());
+            }
         }
         unjudged.forEach(key ->
                 tally.doubt(
@@ -187,29 +203,23 @@ public final class SerialSearch {
         }
     }
 
-    private void planConfirmation(SerialTry planned, List<Anomaly> anomalies) {
-        List<Anomaly> fresh =
-                anomalies.stream().filter(anomaly -> suspected.add(anomaly.symptom())).toList();
-        if (!fresh.isEmpty()) {
-            fresh.forEach(tally::suspect);
-            List<Interference> showing =
-                    fresh.stream()
-                            .map(anomaly ->
-                                    Objects.requireNonNull(
-                                            planned.tested.get(anomaly.keys().getFirst())))
-                            .toList();
-            ready.add(
-                    new Assignment(
-                            Stage.CONFIRMATION, SerialTry.confirming(supply, showing), fresh));
-        }
-    }
-
     private void learnConfirmation(Assignment assigned, SerialLesson lesson) {
         lesson.pairs().forEach(tally::addRemarks);
-        assigned.anomalies.forEach(anomaly -> tally.conclude(anomaly, lesson));
+        List<Suspect> explained = new ArrayList<>();
+        for (Suspect suspect : assigned.suspects) {
+            if (tally.conclude(suspect.anomaly(), lesson)) {
+                explained.add(suspect);
+            }
+        }
+        List<Anomaly> confirmed =
+                lesson.pairs().stream()
+                        .flatMap(result -> result.anomalies().stream())
+                        .filter(Anomaly::isConfirmed)
+                        .toList();
+        suspects.conclude(assigned.suspects, confirmed, explained);
     }
 
     public SerialSummary summary() {
-        return tally.summary(survey);
+        return tally.summary(survey, suspects.open());
     }
 }

@@ -22,9 +22,6 @@ final class SerialTally {
     private final NavigableSet<String> noise = new TreeSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
-    /// The anomalies that wait for their confirmation, by their symptoms.
-    private final Map<String, Anomaly> suspects = new LinkedHashMap<>();
-
     private static final class Progress {
         final Set<String> operations = new HashSet<>();
         final Set<Interference> due = new HashSet<>();
@@ -72,13 +69,10 @@ final class SerialTally {
         notes.addAll(result.notes());
     }
 
-    void suspect(Anomaly anomaly) {
-        suspects.put(anomaly.symptom(), anomaly);
-    }
-
     /// Takes the try that was to confirm an anomaly. One that does not repeat is only harmless if noise or late work explains it.
-    void conclude(Anomaly anomaly, SerialLesson confirmation) {
-        suspects.remove(anomaly.symptom());
+    ///
+    /// @return whether it was harmless
+    boolean conclude(Anomaly anomaly, SerialLesson confirmation) {
         Progress progress = of(anomaly.pair());
         PairResult result = confirmation.pairs().stream().findFirst().orElse(null);
         if (result != null && result.anomalies().stream().anyMatch(Anomaly::isConfirmed)) {
@@ -91,12 +85,15 @@ final class SerialTally {
             progress.doubts.add(result.doubt());
         } else if (result.hasPassed() && result.explains(anomaly.field())) {
             progress.wasCompared = true;
+            return true;
         } else {
             progress.doubts.add("this did not repeat on fresh keys: " + anomaly.sentence());
         }
+        return false;
     }
 
-    SerialSummary summary(RequestSurvey survey) {
+    /// @param suspects the anomalies that wait for their confirmation
+    SerialSummary summary(RequestSurvey survey, List<Anomaly> suspects) {
         List<String> passed = new ArrayList<>();
         List<String> violated = new ArrayList<>();
         List<String> notReached = new ArrayList<>();
@@ -107,7 +104,8 @@ final class SerialTally {
                 violated.add(name);
             } else if (!progress.doubts.isEmpty()) {
                 notCompared.add(new Gap(name, progress.doubts.getFirst()));
-            } else if (!progress.due.isEmpty() || isSuspected(name)) {
+            } else if (!progress.due.isEmpty()
+                    || suspects.stream().map(Anomaly::pair).anyMatch(name::equals)) {
                 notReached.add(name);
             } else {
                 passed.add(name);
@@ -117,13 +115,14 @@ final class SerialTally {
             notReached.add("all, since no request was surveyed");
         }
         List<String> remarks = new ArrayList<>(notes);
-        suspects.values()
-                .forEach(anomaly ->
-                        remarks.add("seen, but not confirmed yet: " + anomaly.sentence()));
+        suspects.stream()
+                .map(anomaly -> "seen, but not confirmed yet: " + anomaly.sentence())
+                .distinct()
+                .forEach(remarks::add);
         survey.harmless.forEach(
                 request -> remarks.add(request.name() + " changes nothing, and was not paired"));
         Optional<String> whyUndecided =
-                suspects.values().stream()
+                suspects.stream()
                         .findFirst()
                         .map(anomaly ->
                                 "the budget ended before this was confirmed, so resume the search: "
@@ -141,10 +140,6 @@ final class SerialTally {
                 List.copyOf(noise),
                 remarks,
                 whyUndecided.orElse(""));
-    }
-
-    private boolean isSuspected(String pair) {
-        return suspects.values().stream().anyMatch(anomaly -> anomaly.pair().equals(pair));
     }
 
     /// Present if an operation was tried, and none of its races could be compared.

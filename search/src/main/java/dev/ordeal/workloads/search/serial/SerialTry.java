@@ -190,25 +190,18 @@ final class SerialTry {
                 .withAfter(after);
     }
 
-    /// A control has the same hold or delay, so that whatever depends on durations differs in it, too.
+    /// A control has the same hold, delay and reads, so that whatever depends on durations or counts the reads differs in it, too.
     private void addControl(Interference interference) {
         add(
                 Purpose.CONTROL,
                 supply.settleNanos(),
                 episode ->
-                        begin(episode, interference)
-                                .withDisruption(
-                                        interference.pairing().isRetry()
-                                                ? null
-                                                : new Disruption(interference.strike(), 0, false))
-                                .withAfter(
-                                        List.of(
-                                                second(
-                                                        episode,
-                                                        interference,
-                                                        interference.pairing().isRetry()
-                                                                ? LEASE_NANOS
-                                                                : 0))));
+                        interference.pairing().isRetry()
+                                ? retry(episode, interference, LEASE_NANOS).withDisruption(null)
+                                : begin(episode, interference)
+                                        .withDisruption(
+                                                new Disruption(interference.strike(), 0, false))
+                                        .withAfter(List.of(second(episode, interference, 0))));
     }
 
     private static Request second(Episode episode, Interference interference, long delayNanos) {

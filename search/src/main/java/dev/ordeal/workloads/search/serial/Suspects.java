@@ -1,0 +1,78 @@
+package dev.ordeal.workloads.search.serial;
+
+import dev.ordeal.checker.serial.Anomaly;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The anomalies that a screening has shown, until a try has confirmed or dismissed them.
+final class Suspects {
+    /// @param now the interferences to repeat, all of one pairing
+    /// @param later others that showed it too. They are only repeated if noise explains it, since noise may have covered a real anomaly
+    record Suspect(Anomaly anomaly, List<Interference> now, List<Interference> later) {
+        Pairing pairing() {
+            return now.getFirst().pairing();
+        }
+
+        String symptom() {
+            return anomaly.symptom();
+        }
+    }
+
+    private final List<Suspect> waiting = new ArrayList<>();
+    private final List<Suspect> running = new ArrayList<>();
+    private final Set<String> confirmedSymptoms = new HashSet<>();
+
+    void add(Anomaly anomaly, List<Interference> showing) {
+        if (!confirmedSymptoms.contains(anomaly.symptom())) {
+            waiting.add(
+                    new Suspect(
+                            anomaly, showing.subList(0, 1), showing.subList(1, showing.size())));
+        }
+    }
+
+    boolean areWaiting() {
+        return !waiting.isEmpty();
+    }
+
+    /// Those for one try: the most serious, and the others of its pairing. One whose symptom is being confirmed has to wait for that.
+    List<Suspect> take() {
+        List<Suspect> free =
+                waiting.stream()
+                        .filter(suspect ->
+                                running.stream()
+                                        .map(Suspect::symptom)
+                                        .noneMatch(suspect.symptom()::equals))
+                        .sorted(Comparator.comparing(suspect -> suspect.anomaly.kind()))
+                        .toList();
+        List<Suspect> taken =
+                free.stream()
+                        .filter(suspect -> suspect.pairing().equals(free.getFirst().pairing()))
+                        .toList();
+        waiting.removeAll(taken);
+        running.addAll(taken);
+        return taken;
+    }
+
+    /// Ends the try that has [taken][#take] these.
+    ///
+    /// @param confirmed what it has confirmed, which may be other anomalies
+    /// @param explained those of them that noise or late work explains
+    void conclude(List<Suspect> taken, List<Anomaly> confirmed, List<Suspect> explained) {
+        running.removeAll(taken);
+        confirmed.forEach(anomaly -> confirmedSymptoms.add(anomaly.symptom()));
+        explained.stream()
+                .filter(suspect -> !suspect.later.isEmpty())
+                .forEach(suspect ->
+                        waiting.add(new Suspect(suspect.anomaly, suspect.later, List.of())));
+        waiting.removeIf(suspect -> confirmedSymptoms.contains(suspect.symptom()));
+    }
+
+    /// Those that are neither confirmed nor dismissed yet.
+    List<Anomaly> open() {
+        return Stream.concat(running.stream(), waiting.stream()).map(Suspect::anomaly).toList();
+    }
+}
