@@ -30,7 +30,8 @@ final class BriefReport {
     static String of(ReportedRun run, Cause cause) {
         List<Finding> violated = run.judgement().violated();
         List<String> lines = new ArrayList<>();
-        lines.add("VIOLATED: " + Findings.headline(run.judgement()));
+        lines.add("VIOLATED: " + FindingCard.sentence(run));
+        RowTable.of(FindingCard.evidence(run)).ifPresent(table -> lines.addAll(table.lines()));
         List<SerialColumns> serial = SerialColumns.allOf(run.judgement());
         if (serial.isEmpty()) {
             cause.lines().forEach(line -> lines.add("  " + line));
@@ -38,7 +39,7 @@ final class BriefReport {
             lines.addAll(serial.getFirst().lines(MAX_FIELDS));
         }
         List<String> end = new ArrayList<>();
-        others(violated).ifPresent(end::add);
+        others(violated).ifPresent(line -> end.add(Summary.withoutRows(line, run.judgement())));
         end.addAll(notes(run));
         lines.addAll(evidence(run, violated.getFirst(), MAX_LINES - lines.size() - end.size()));
         lines.addAll(end);

@@ -46,12 +46,7 @@ record FindingCard(
     /// The verdict's sentence, in which a count stands for the rows that it quotes.
     static String sentence(ReportedRun run) {
         String headline = Findings.headline(run.judgement());
-        if (run.cause().isEmpty()) {
-            return headline;
-        }
-        Evidence evidence = evidence(run);
-        return headline.replace(
-                evidence.sentence(), sentence(run.judgement().violated().getFirst(), evidence));
+        return run.cause().isEmpty() ? headline : Summary.withoutRows(headline, run.judgement());
     }
 
     static String sentence(Finding finding, Evidence evidence) {

@@ -7,6 +7,7 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.results.night.Signature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -19,8 +20,8 @@ import java.util.stream.Stream;
 /// Improves the sentences of a judgement with what the judge does not read: messages and logs. Verdicts and the kinds of evidence stay,
 /// because the id of a bug must not depend on whether its run was recorded. Doing it twice changes nothing more.
 record Headlines(ReportedRun run) {
-    private static final String STALE = "stale read";
-    private static final String LOST = "lost write";
+    private static final String STALE = Signature.STALE_READ;
+    private static final String LOST = Signature.LOST_WRITE;
     private static final String FAILED_WITH = " failed with ";
 
     Judgement improved(Judgement judgement) {

@@ -8,9 +8,11 @@ import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The rows that violate a check, as a small table.
 ///
@@ -52,6 +54,18 @@ record RowTable(List<String> columns, List<List<String>> rows, int more) {
                                                 .toList())
                                 .toList(),
                         more));
+    }
+
+    /// For a terminal.
+    List<String> lines() {
+        List<String> lines =
+                new ArrayList<>(
+                        TextReport.aligned(
+                                "    ", Stream.concat(Stream.of(columns), rows.stream()).toList()));
+        if (more > 0) {
+            lines.add(lines.removeLast() + "  (and " + more + " more)");
+        }
+        return lines;
     }
 
     /// With their secrets masked, as the recorded requests are. In a table, a cell would lack the name that shows it to be one.

@@ -1,8 +1,10 @@
 package dev.ordeal.results.report;
 
+import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.api.Internal;
 import dev.ordeal.checker.history.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,6 +49,18 @@ public record Summary(String verdict, String sentence, String engine, String rea
                 engine(judgement, whys),
                 String.join("; ", reasons),
                 Math.round(millis));
+    }
+
+    /// A sentence of this judgement without the rows that it quotes as JSON, for a reader who gets them as a table.
+    @Internal
+    public static String withoutRows(String sentence, Judgement judgement) {
+        String brief = sentence;
+        for (Finding finding : judgement.violated()) {
+            for (Evidence evidence : Findings.evidence(finding)) {
+                brief = brief.replace(evidence.sentence(), FindingCard.sentence(finding, evidence));
+            }
+        }
+        return brief;
     }
 
     private static String engine(Judgement judgement, Map<String, String> whys) {

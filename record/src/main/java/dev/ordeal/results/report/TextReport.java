@@ -78,7 +78,10 @@ public final class TextReport {
         Judgement judgement = run.judgement();
         Verdict verdict = judgement.verdict();
         TextReport report = new TextReport(run.history(), run::otherWriters, run::caller);
-        report.line(verdict.label().toUpperCase(Locale.ROOT) + ": " + Findings.headline(judgement));
+        report.line(verdict.label().toUpperCase(Locale.ROOT) + ": " + FindingCard.sentence(run));
+        run.cause()
+                .flatMap(any -> RowTable.of(FindingCard.evidence(run)))
+                .ifPresent(table -> table.lines().forEach(report::line));
         run.facts().ifPresent(facts -> facts.reservations().forEach(report::note));
         warnings(judgement).forEach(report::line);
         run.notes().forEach(report::note);
@@ -181,7 +184,10 @@ public final class TextReport {
                 String title = violated ? "Evidence " + ++number : "How far it got";
                 line("\n" + title + " (" + finding.check() + ")");
                 // The first line of the report has just said it.
-                String said = number == 1 ? Findings.headline(judgement) : "";
+                String said =
+                        number == 1
+                                ? Summary.withoutRows(Findings.headline(judgement), judgement)
+                                : "";
                 evidence("  ", finding, group.getFirst(), said);
                 others(group);
             }

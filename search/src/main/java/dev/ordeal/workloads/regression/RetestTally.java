@@ -80,7 +80,7 @@ final class RetestTally {
         if (finding == null) {
             doubt =
                     "a try was violated, but that was not reproduced in a new process: "
-                            + bug.title();
+                            + bug.toSignature().titleWithoutFaults();
         } else if (regression.expectedIn(finding.judged().judgement()).isPresent()) {
             expected = finding;
         } else {

@@ -260,11 +260,18 @@ public record JudgedRun(
             if (text.lines().count() > 1) {
                 // A reader who scrolled to the end needs the verdict there.
                 TextReport.warnings(judgement).forEach(out::println);
-                Summary summary = Summary.of(judgement);
-                out.println(summary.verdict().toUpperCase(Locale.ROOT) + ": " + summary.sentence());
+                out.println(lastLine());
             }
         }
         out.flush();
+    }
+
+    /// The verdict with its sentence, below a report that has the rows.
+    public String lastLine() {
+        Summary summary = Summary.of(judgement);
+        return summary.verdict().toUpperCase(Locale.ROOT)
+                + ": "
+                + Summary.withoutRows(summary.sentence(), judgement);
     }
 
     public ObjectNode json() {

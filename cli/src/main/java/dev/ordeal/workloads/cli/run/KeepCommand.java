@@ -88,7 +88,7 @@ public final class KeepCommand extends OrdealCommand {
         } catch (IllegalArgumentException e) {
             throw new WrongArgument(e);
         }
-        out().printf("kept in %s: %s%n", file, bug.title());
+        out().printf("kept in %s: %s%n", file, bug.toSignature().titleWithoutFaults());
         RunOrigin.descriptionOf(finding.plan().spec())
                 .ifPresent(description -> out().println("it tests " + description));
         int operations = finding.plan().plan().operationCount();

@@ -6,7 +6,6 @@ import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.results.report.Summary;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.LiveLine;
 import dev.ordeal.workloads.cli.terminal.Output;
@@ -143,7 +142,7 @@ final class RecordOptions {
             } else {
                 printViolation(noted, session.directory());
                 // Scripts take the verdict from the last line.
-                out().println("VIOLATED: " + Summary.of(judged.judgement()).sentence());
+                out().println(judged.lastLine());
                 out().flush();
             }
             return judged.exitCode();

@@ -82,7 +82,8 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
                 "bug "
                         + finding.signature().id()
                         + ": "
-                        + Printable.line(finding.signature().title()));
+                        + Printable.line(
+                                finding.signature().titleFor(finding.violation().sentence())));
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.report.Summary;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.regression.RegressionFile;
 import dev.ordeal.workloads.triage.BugId;
@@ -43,7 +44,9 @@ public record Discovery(
                 index,
                 violation.cause(),
                 found instanceof Confirmed recorded
-                        ? headline(violation.sentence(), withoutPower(recorded))
+                        ? headline(
+                                Summary.withoutRows(violation.sentence(), violation.judgement()),
+                                withoutPower(recorded))
                         : violation.sentence(),
                 found instanceof Confirmed confirmed ? confirmed.directory().path().toString() : "",
                 cpuSeconds,
@@ -113,8 +116,13 @@ public record Discovery(
                 signature);
     }
 
+    /// The same for all findings of one bug.
+    String identity() {
+        return signature == null ? cause : signature.id();
+    }
+
     /// Its id and title.
     public String label() {
-        return signature == null ? cause : signature.id() + " " + signature.title();
+        return signature == null ? cause : signature.id() + " " + signature.titleFor(sentence);
     }
 }

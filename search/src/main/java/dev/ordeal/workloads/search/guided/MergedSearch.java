@@ -51,8 +51,8 @@ public final class MergedSearch {
         Optional.ofNullable(shard.page()).ifPresent(page::include);
         summary.discoveries()
                 .forEach(found ->
-                        discoveries.putIfAbsent(found.label(), located(found, shardResults)));
-        summary.known().forEach(found -> known.putIfAbsent(found.label(), found));
+                        discoveries.putIfAbsent(found.identity(), located(found, shardResults)));
+        summary.known().forEach(found -> known.putIfAbsent(found.identity(), found));
         summary.doubts()
                 .forEach(doubt ->
                         doubts.merge(

@@ -1,9 +1,11 @@
 package dev.ordeal.workloads.search.guided;
 
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.results.report.Summary;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.search.application.Measurements;
 import dev.ordeal.workloads.search.coverage.Feature;
@@ -48,7 +50,8 @@ record Observation(
     static Observation of(Try done) {
         History history = done.outcome().history();
         ExitCode result = done.result();
-        String verdict = done.outcome().judgement().verdict().sentence();
+        Judgement judgement = done.outcome().judgement();
+        String verdict = Summary.withoutRows(judgement.verdict().sentence(), judgement);
         String sentence =
                 switch (result) {
                     case VALID -> "";

@@ -223,7 +223,7 @@ final class SearchPageWriter {
                         : linkTo(new RunDirectory(Path.of(found.run())));
         return new SearchPage.Bug(
                 id,
-                signature == null ? found.cause() : signature.title(),
+                signature == null ? found.cause() : signature.titleFor(found.sentence()),
                 found.sentence(),
                 found.index(),
                 isKnown,
