@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 /// @param minimal whether the shrinker could leave nothing more out
 /// @param whyNotBranched why the record has no [Inevitability]; empty if it has one
 /// @param bugId that of the finding; null if no triage gave it one, or an earlier release did
-public record TriageNotes(boolean minimal, String whyNotBranched, @Nullable String bugId) {
+/// @param check that of the finding, with which the reports begin although the run may violate others too; null like `bugId`
+public record TriageNotes(
+        boolean minimal, String whyNotBranched, @Nullable String bugId, @Nullable String check) {
     public static final TriageNotes NONE =
             new TriageNotes(
                     false, "only ordeal explore measures it, after it has shrunk a finding");
@@ -20,11 +22,15 @@ public record TriageNotes(boolean minimal, String whyNotBranched, @Nullable Stri
     }
 
     public TriageNotes(boolean minimal, String whyNotBranched) {
-        this(minimal, whyNotBranched, null);
+        this(minimal, whyNotBranched, null, null);
     }
 
     public TriageNotes withBugId(String id) {
-        return new TriageNotes(minimal, whyNotBranched, id);
+        return new TriageNotes(minimal, whyNotBranched, id, check);
+    }
+
+    public TriageNotes withCheck(String name) {
+        return new TriageNotes(minimal, whyNotBranched, bugId, name);
     }
 
     public void write(RunDirectory run) {

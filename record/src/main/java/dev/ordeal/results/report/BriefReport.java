@@ -31,11 +31,13 @@ final class BriefReport {
         List<Finding> violated = run.judgement().violated();
         List<String> lines = new ArrayList<>();
         lines.add("VIOLATED: " + FindingCard.sentence(run));
-        RowTable.of(FindingCard.evidence(run)).ifPresent(table -> lines.addAll(table.lines()));
         List<SerialColumns> serial = SerialColumns.allOf(run.judgement());
         if (serial.isEmpty()) {
             cause.lines().forEach(line -> lines.add("  " + line));
         } else {
+            Stream.of(cause.claim())
+                    .filter(claim -> !claim.isEmpty())
+                    .forEach(claim -> lines.add("  " + claim));
             lines.addAll(serial.getFirst().lines(MAX_FIELDS));
         }
         List<String> end = new ArrayList<>();
@@ -43,6 +45,8 @@ final class BriefReport {
         end.addAll(notes(run));
         lines.addAll(evidence(run, violated.getFirst(), MAX_LINES - lines.size() - end.size()));
         lines.addAll(end);
+        // The rows belong to the sentence, which would wrap over as many lines with them.
+        RowTable.of(FindingCard.evidence(run)).ifPresent(table -> lines.addAll(1, table.lines()));
         return lines.stream()
                 .map(line -> Printable.line(line) + "\n")
                 .collect(Collectors.joining());

@@ -4,7 +4,6 @@ import static dev.ordeal.results.report.Descriptions.at;
 import static dev.ordeal.results.report.Descriptions.plural;
 
 import dev.ordeal.checker.history.Printable;
-import dev.ordeal.checker.serial.SerialCheck;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.RunFacts;
@@ -41,13 +40,14 @@ record Cause(
     static Cause of(RunFacts facts, ReportedRun run, FirstViolation violation) {
         Damage damage = run.damage();
         List<Timeline.Strike> strikes =
-                run.timeline.strikes().stream()
-                        .filter(strike ->
-                                strike.skipped() == null && strike.fromNanos() <= violation.atNanos)
-                        .toList();
+                run.serialEpisode()
+                        .map(episode -> List.of(episode.strike()))
+                        .orElseGet(() ->
+                                run.timeline.struck().stream()
+                                        .filter(strike -> strike.fromNanos() <= violation.atNanos)
+                                        .toList());
         boolean isMinimal = run.triage().minimal();
-        boolean isNarrowed =
-                (damage.isComplete() || (isSerial(run) && !damage.isEmpty())) && !isMinimal;
+        boolean isNarrowed = damage.isComplete() && !isMinimal;
         List<Timeline.Strike> candidates =
                 isNarrowed
                         ? strikes.stream().filter(strike -> damage.distanceTo(strike) == 0).toList()
@@ -67,27 +67,30 @@ record Cause(
                                                         power.losses(strike))))
                         .toList();
         return new Cause(
-                run.proof().flatMap(Proof::claim).map(Printable::line).orElse(""),
+                run.proof()
+                        .flatMap(Proof::claim)
+                        .or(() -> run.serialEpisode().map(SerialEpisode::claim))
+                        .map(Printable::line)
+                        .orElse(""),
                 basis(run),
                 observations(run, violation),
-                candidates.size() < strikes.size()
-                        ? leadOfDamage(candidates.size(), strikes.size())
-                        : lead(facts, isMinimal, strikes.size()),
+                run.serialEpisode().isPresent()
+                        ? "Its episode had 1 fault:"
+                        : candidates.size() < strikes.size()
+                                ? leadOfDamage(candidates.size(), strikes.size())
+                                : lead(facts, isMinimal, strikes.size()),
                 faults,
                 logs(run));
     }
 
-    private static boolean isSerial(ReportedRun run) {
-        return run.judgement().violated().getFirst().check().equals(SerialCheck.NAME);
-    }
-
     private static String basis(ReportedRun run) {
-        // The serial check makes its own experiments.
-        String untested =
-                (run.isApplication() && !isSerial(run))
-                        ? "No cause was tested. What follows is only what the record shows."
-                        : "";
-        return run.proof().map(Proof::basis).orElse(untested);
+        return run.proof()
+                .map(Proof::basis)
+                .or(() -> run.serialEpisode().map(SerialEpisode::basis))
+                .orElse(
+                        run.isApplication()
+                                ? "No cause was tested. What follows is only what the record shows."
+                                : "");
     }
 
     private static List<String> observations(ReportedRun run, FirstViolation violation) {
@@ -100,7 +103,7 @@ record Cause(
                         run.isApplication()
                                 ? Optional.empty()
                                 : new LocalAnswers(run).sentence(violation),
-                        last.silence(violation.atNanos),
+                        last.silence().map(Silence::sentence),
                         isOverlap || run.requestLanes().isEmpty()
                                 ? Optional.empty()
                                 : last.lastTouch());
@@ -116,10 +119,10 @@ record Cause(
             return List.of();
         }
         LongSummaryStatistics times = damage.times();
+        // A service that went silent has often logged why a little later.
         long untilNanos =
-                damage.operations().stream()
-                        .mapToLong(run::endOf)
-                        .reduce(times.getMax(), Math::max);
+                damage.operations().stream().mapToLong(run::endOf).reduce(times.getMax(), Math::max)
+                        + (damage.operations().isEmpty() ? Silence.MIN_NANOS : 0);
         List<RecordedLogs.Line> meanwhile =
                 run.logLines().lines().stream()
                         .filter(line ->

@@ -47,7 +47,33 @@ final class DamageTracer {
     }
 
     Damage trace() {
-        return ofRows().or(this::ofOperations).or(this::ofTotal).orElse(Damage.NONE);
+        Damage damage =
+                run.serialEpisode()
+                        .map(episode -> touching(episode.pair(), !episode.isRetry(), List.of()))
+                        .or(() -> FailureStreak.of(run, violation).map(this::of))
+                        .or(this::ofRows)
+                        .or(this::ofOperations)
+                        .or(this::ofTotal)
+                        .orElse(Damage.NONE);
+        return damage.isEmpty() ? ofSilence().orElse(damage) : damage;
+    }
+
+    /// If the evidence leads nowhere, faults and log lines are chosen by the moment at which a worker stopped.
+    private Optional<Damage> ofSilence() {
+        return Silence.before(run, violation.atNanos)
+                .filter(silence -> !violation.operations.isEmpty() || !violation.hasMoment)
+                .map(silence ->
+                        new Damage(
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(silence.lastCall()),
+                                false,
+                                List.of()));
+    }
+
+    private Damage of(FailureStreak streak) {
+        return touching(streak.operations(), false, List.of(streak.sentence()));
     }
 
     private Stream<ServiceCall> callsOf(Operation operation) {
@@ -171,9 +197,7 @@ final class DamageTracer {
     }
 
     private boolean overlap(Operation one, Operation other) {
-        return one.index() != other.index()
-                && one.invokedNanos() <= run.endOf(other)
-                && other.invokedNanos() <= run.endOf(one);
+        return one.index() != other.index() && run.overlap(one, other);
     }
 
     private Optional<List<Operation>> firstOverlapping(List<Operation> operations) {
@@ -230,6 +254,29 @@ final class DamageTracer {
                                         operation -> callsOf(operation).findAny().isEmpty()))
                         .limit(MAX_OPERATIONS)
                         .toList();
+        return Optional.of(touching(withOverlapping(operations), false, List.of()));
+    }
+
+    /// Adds the other operation of a race: the only one that ran meanwhile, if nothing worse than the delay of a call happened to them.
+    private List<Operation> withOverlapping(List<Operation> operations) {
+        Operation only = operations.getFirst();
+        boolean metHarshFault =
+                run.timeline.struck().stream()
+                        .anyMatch(strike ->
+                                !strike.isDelayOfOneCall()
+                                        && strike.fromNanos() <= run.endOf(only)
+                                        && strike.toNanos() >= only.invokedNanos());
+        if (operations.size() > 1 || metHarshFault || !run.isApplication()) {
+            return operations;
+        }
+        List<Operation> meanwhile =
+                run.history().operations().stream()
+                        .filter(other -> run.overlap(only, other))
+                        .toList();
+        return meanwhile.size() == 2 ? meanwhile : operations;
+    }
+
+    private Damage touching(List<Operation> operations, boolean isComplete, List<String> remarks) {
         Set<String> frontNodes =
                 run.history().operations().stream()
                         .map(Operation::node)
@@ -242,7 +289,7 @@ final class DamageTracer {
                                         .anyMatch(
                                                 operation -> touches(call, operation, frontNodes)))
                         .toList();
-        return Optional.of(new Damage(List.of(), operations, List.of(), touches, false, List.of()));
+        return new Damage(List.of(), operations, List.of(), touches, isComplete, remarks);
     }
 
     /// A node that serves clients also gets the value in the response to a later read, whereas a worker gets it as its job.

@@ -1,24 +1,16 @@
 package dev.ordeal.results.report;
 
 import static dev.ordeal.results.report.Descriptions.at;
-import static dev.ordeal.results.report.Descriptions.span;
 
 import dev.ordeal.checker.history.Operation;
-import java.util.ArrayList;
-import java.util.Comparator;
+import dev.ordeal.results.record.RecordedExchange;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/// For work that is missing: who touched it last, and which background service stopped making calls.
+/// For work that is missing and for crashes: who touched the work last, and what a service did last.
 record LastCalls(ReportedRun run, Damage damage) {
     private static final int MAX_QUOTE = 90;
-
-    /// A shorter silence may still end with a timeout.
-    private static final long SILENCE_NANOS = 30_000_000_000L;
+    private static final int MAX_CALLS = 6;
 
     Optional<String> lastTouch() {
         if (damage.isComplete() || damage.operations().size() != 1) {
@@ -38,57 +30,63 @@ record LastCalls(ReportedRun run, Damage damage) {
                                                 : ""));
     }
 
-    /// Of the services that nobody calls, such as workers, the one whose last call came first.
-    Optional<String> silence(long untilNanos) {
-        if (damage.isComplete() || run.traces().leftOut() > 0 || run.messages().gap() >= 0) {
+    Optional<Silence> silence() {
+        return damage.isComplete() ? Optional.empty() : Silence.before(run, violation().atNanos);
+    }
+
+    /// For evidence that leads to no operation: the last calls of the service that crashed or went silent, or else those before the
+    /// last fault.
+    Optional<RequestLane> lane() {
+        if (!run.isApplication()) {
             return Optional.empty();
         }
-        List<ServiceCall> calls = new ArrayList<>(run.calls());
-        run.traces().all().stream()
-                .filter(span -> span.exchange().isNoise())
-                .map(ServiceCall::of)
-                .forEach(calls::add);
-        Set<String> servers = calls.stream().map(ServiceCall::to).collect(Collectors.toSet());
-        Map<String, Long> lastMessages = new TreeMap<>();
-        run.messages()
-                .all()
-                .forEach(message ->
-                        lastMessages.merge(message.from(), message.sentNanos(), Math::max));
-        Map<String, ServiceCall> last = new TreeMap<>();
-        calls.stream()
-                .filter(call ->
-                        ServiceCalls.isService(run, call.from()) && !servers.contains(call.from()))
-                .sorted(Comparator.comparingLong(ServiceCall::sentNanos))
-                .forEach(call -> last.put(call.from(), call));
-        return last.values().stream()
-                // One that ended with a response may have been a migration.
-                .filter(call -> call.answeredNanos() == Operation.NEVER || wasStruck(call))
-                .filter(call ->
-                        untilNanos
-                                        - Math.max(
-                                                call.lastNanos(),
-                                                lastMessages.getOrDefault(call.from(), 0L))
-                                > SILENCE_NANOS)
-                .min(Comparator.comparingLong(ServiceCall::sentNanos))
-                .map(call ->
-                        "%s went silent: it sent nothing in the %s after %s."
-                                .formatted(
-                                        call.from(),
-                                        span(untilNanos - call.sentNanos()),
-                                        inWords(call)));
+        Optional<RequestLane> ofCrash =
+                run.timeline.failures().stream()
+                        .filter(failure ->
+                                violation().evidence().sentence().contains(failure.sentence()))
+                        .findFirst()
+                        .flatMap(failure -> lane(failure.node(), failure.atNanos(), "it failed"));
+        return ofCrash.or(() ->
+                        silence()
+                                .map(Silence::lastCall)
+                                .flatMap(call -> lane(call.from(), call.sentNanos(), "then")))
+                .or(() ->
+                        Optional.of(run.timeline.struck())
+                                .filter(strikes -> strikes.size() == 1)
+                                .map(List::getFirst)
+                                .filter(strike -> strike.nodes().size() == 1)
+                                .flatMap(strike ->
+                                        lane(
+                                                strike.nodes().getFirst(),
+                                                strike.fromNanos(),
+                                                "the fault")));
     }
 
-    private boolean wasStruck(ServiceCall call) {
-        return run.timeline.strikes().stream()
-                .anyMatch(strike ->
-                        strike.skipped() == null
-                                && strike.fromNanos() <= call.lastNanos() + SILENCE_NANOS
-                                && strike.toNanos() >= call.sentNanos() - SILENCE_NANOS
-                                && (strike.nodes().contains(call.from())
-                                        || strike.nodes().contains(call.to())));
+    private Optional<RequestLane> lane(String node, long untilNanos, String event) {
+        List<ServiceCall> calls =
+                ServiceCalls.withPolls(run).reversed().stream()
+                        .filter(call -> call.from().equals(node) || call.to().equals(node))
+                        .filter(call ->
+                                call.sentNanos() <= untilNanos
+                                        && (!call.is(RecordedExchange::isNoise)
+                                                || call.sentNanos() == untilNanos
+                                                || call.reply() == null))
+                        .limit(MAX_CALLS)
+                        .toList();
+        return calls.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new RequestLane(
+                                "",
+                                "The calls from and to %s until %s".formatted(node, event),
+                                calls.reversed()));
     }
 
-    private static String inWords(ServiceCall call) {
+    private FirstViolation violation() {
+        return run.violation().orElseThrow();
+    }
+
+    static String inWords(ServiceCall call) {
         return "%s to %s at %s%s"
                 .formatted(
                         Descriptions.code(call.brief(MAX_QUOTE)),

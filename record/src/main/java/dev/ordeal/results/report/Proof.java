@@ -32,12 +32,10 @@ final class Proof {
 
     /// Empty unless the experiments are about the violation that the report shows.
     static Optional<Proof> of(ReportedRun run, FirstViolation violation, TestedCause tested) {
-        List<Timeline.Strike> strikes =
-                run.timeline.strikes().stream().filter(strike -> strike.skipped() == null).toList();
+        List<Timeline.Strike> strikes = run.timeline.struck();
         boolean fits =
                 strikes.size() == 1
                         && tested.check().equals(violation.findings.getFirst().check())
-                        && !tested.operations().isEmpty()
                         && tested.operations().stream()
                                 .allMatch(index -> index >= 0 && index < run.history().size());
         return fits ? Optional.of(new Proof(run, tested, strikes.getFirst())) : Optional.empty();
@@ -48,13 +46,18 @@ final class Proof {
         if (!tested.passesWith(Change.WITHOUT_FAULT)) {
             return Optional.empty();
         }
+        if (operations.isEmpty()) {
+            return Optional.of(
+                    "It fails if %s, even while no request is running. Without that fault, it does not."
+                            .formatted(FaultWords.condition(strike)));
+        }
         String first = code(operations.getFirst().f());
         boolean needsSecond = needsSecond();
         boolean isSameKind = operations.getLast().f().equals(operations.getFirst().f());
         String second = (isSameKind ? "a second " : "") + code(operations.getLast().f());
         String ofFirst = needsSecond && isSameKind ? "the first" : first;
         boolean isOverlap = isOverlap();
-        String what = isOverlap ? second + " runs" : fault();
+        String what = isOverlap ? second + " runs" : FaultWords.condition(strike);
         String also = needsSecond && !isOverlap ? ", and " + second + " is sent meanwhile" : "";
         TestedCause.Window window = tested.window();
         if (window == null || (window.after() == null && window.before() == null)) {
@@ -91,26 +94,7 @@ final class Proof {
 
     /// Whether the fault only lets a second request overtake the first.
     boolean isOverlap() {
-        return needsSecond() && List.of("hold", "starve").contains(strike.kind());
-    }
-
-    private String fault() {
-        String nodes = String.join(" and ", strike.nodes());
-        return switch (strike.kind()) {
-            case "kill" -> nodes + " is killed";
-            case "power" -> nodes + " loses power";
-            case "stop" -> nodes + " is told to stop";
-            case "pause" -> nodes + " is paused";
-            case "hold" -> "a message of " + nodes + " is delayed";
-            case "partition" -> "the network is partitioned (" + strike.where() + ")";
-            case "outside" ->
-                    switch (strike.variant().split(":", 2)[0]) {
-                        case "lost" -> "the response of an outside service is lost";
-                        case "late" -> "an outside service responds late";
-                        default -> "an outside service responds with " + strike.variant();
-                    };
-            default -> "the fault \"" + strike.name() + "\" strikes";
-        };
+        return needsSecond() && strike.isDelayOfOneCall();
     }
 
     private static String place(
@@ -124,15 +108,18 @@ final class Proof {
     }
 
     private static String name(TestedCause.Point point) {
-        String event = point.event();
-        String number = point.nth() > 1 ? " (no. " + point.nth() + ")" : "";
+        return name(point.event()) + (point.nth() > 1 ? " (no. " + point.nth() + ")" : "");
+    }
+
+    /// An event, as a trigger names it, in words.
+    static String name(String event) {
         if (event.equals("answer *")) {
-            return "the response to the client" + number;
+            return "the response to the client";
         }
         if (event.startsWith(REPLY)) {
-            return "the response to " + code(event.substring(REPLY.length())) + number;
+            return "the response to " + code(event.substring(REPLY.length()));
         }
-        return code(event.startsWith(CALL) ? event.substring(CALL.length()) : event) + number;
+        return code(event.startsWith(CALL) ? event.substring(CALL.length()) : event);
     }
 
     private String outside() {
@@ -190,15 +177,26 @@ final class Proof {
     Optional<String> closingName() {
         return Optional.ofNullable(tested.window())
                 .map(TestedCause.Window::before)
-                .map(Proof::name);
+                .map(point -> name(point));
     }
 
     private Optional<ServiceCall> callAt(
             TestedCause.Window window, TestedCause.@Nullable Point point) {
-        if (point == null) {
+        if (point == null || operations.isEmpty()) {
             return Optional.empty();
         }
         Operation first = operations.getFirst();
+        if (!point.event().startsWith(CALL) && !point.event().startsWith(REPLY)) {
+            return run.diskCalls().stream()
+                    .filter(call ->
+                            window.nodes().contains(call.from())
+                                    && call.sentNanos() >= first.invokedNanos()
+                                    && DiskCalls.isEvent(call, point.event()))
+                    .skip(Math.max(0, point.nth() - 1))
+                    .findFirst()
+                    // After a crash, it would be a call of the restart or of a later request.
+                    .filter(call -> call.operation() == first.index());
+        }
         return run.calls().stream()
                 .filter(call -> call.operation() == first.index())
                 .filter(call ->

@@ -30,13 +30,13 @@ final class ReportSections {
     /// In the order of the page. Charts over time are together, at the place of the first one.
     private static final List<ReportSection> OURS =
             List.of(
-                    new Ours("serial", SerialColumns.HEADING, false, SerialColumns::page),
                     new Ours("cause", "What it took", false, ReportSections::cause),
                     new Ours(
                             "requests",
                             "The requests, call by call",
                             false,
                             run -> run.requestLanes().map(RequestLanes::page)),
+                    new Ours("serial", SerialColumns.HEADING, false, SerialColumns::page),
                     new Ours("evidence", "The evidence", false, ReportSections::evidence),
                     new Ours("faults", "Faults and leaders", true, ReportSections::faults),
                     load("operations", "Operations of each client"),
@@ -89,13 +89,15 @@ final class ReportSections {
         }
     }
 
-    private record CauseWithRows(Cause cause, @Nullable RowTable rows) {}
+    private record CauseWithRows(Cause cause, @Nullable RowTable rows, boolean hasRoom) {}
 
     private static Optional<?> cause(ReportedRun run) {
         return run.cause()
                 .map(cause ->
                         new CauseWithRows(
-                                cause, RowTable.of(FindingCard.evidence(run)).orElse(null)));
+                                cause,
+                                RowTable.of(run).orElse(null),
+                                run.requestLanes().map(RequestLanes::isShort).orElse(true)));
     }
 
     /// The places of the findings with a violation, then of those with the progress of an undecided check.

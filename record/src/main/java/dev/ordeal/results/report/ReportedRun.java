@@ -60,6 +60,8 @@ public final class ReportedRun {
     private final Traces traces;
     private final List<String> nodeNames;
     private final List<ServiceCall> calls;
+    private final List<ServiceCall> diskCalls;
+    private final @Nullable SerialEpisode serialEpisode;
     private final Damage damage;
     private final @Nullable Proof proof;
     private final @Nullable RequestLanes requestLanes;
@@ -110,10 +112,24 @@ public final class ReportedRun {
                 facts,
                 history,
                 nodes,
-                judgement,
+                startingWith(TriageNotes.read(directory).check(), judgement),
                 messages,
                 traces,
                 new RecordedLogs(directory, facts.originNanos()));
+    }
+
+    /// A try may show several bugs, and each gets a record of its own.
+    private static Judgement startingWith(@Nullable String check, Judgement judgement) {
+        List<Finding> violated = judgement.violated();
+        List<Finding> findings = new ArrayList<>(judgement.findings());
+        violated.stream()
+                .skip(1)
+                .filter(finding -> finding.check().equals(check))
+                .forEach(finding -> {
+                    findings.remove(finding);
+                    findings.add(findings.indexOf(violated.getFirst()), finding);
+                });
+        return new Judgement(findings);
     }
 
     private ReportedRun(
@@ -139,6 +155,7 @@ public final class ReportedRun {
         this.lives = known.map(node -> NodeTimelines.of(node, originNanos, timeline)).toList();
         boolean hasStory = facts != null && !judgement.violated().isEmpty();
         this.calls = hasStory ? ServiceCalls.of(this) : List.of();
+        this.serialEpisode = hasStory ? SerialEpisode.of(this, judgement).orElse(null) : null;
         this.damage =
                 hasStory
                         ? new DamageTracer(this, new FirstViolation(this, judgement)).trace()
@@ -165,6 +182,7 @@ public final class ReportedRun {
                         : TestedCause.read(logs.directory())
                                 .flatMap(tested -> Proof.of(this, first, tested))
                                 .orElse(null);
+        this.diskCalls = new DiskCalls(this).during(suspects());
         this.requestLanes = first == null ? null : RequestLanes.of(this, damage).orElse(null);
         this.cause = facts == null || violation == null ? null : Cause.of(facts, this, violation);
         this.text = Secrets.KNOWN.masked(TextReport.of(this));
@@ -232,6 +250,11 @@ public final class ReportedRun {
                 : operation.returnedNanos();
     }
 
+    /// Whether two operations ran at the same time. Each overlaps with itself.
+    boolean overlap(Operation one, Operation other) {
+        return one.invokedNanos() <= endOf(other) && other.invokedNanos() <= endOf(one);
+    }
+
     /// A violation in a few lines; for other runs the same as [#text].
     public String brief() {
         return cause == null ? text : Secrets.KNOWN.masked(BriefReport.of(this, cause));
@@ -276,6 +299,11 @@ public final class ReportedRun {
         return calls;
     }
 
+    /// Those during the [suspects][#suspects], if their service keeps its own files.
+    List<ServiceCall> diskCalls() {
+        return diskCalls;
+    }
+
     boolean isFromClient(ServiceCall call) {
         return !nodeNames.contains(call.from());
     }
@@ -293,6 +321,10 @@ public final class ReportedRun {
 
     Optional<Proof> proof() {
         return Optional.ofNullable(proof);
+    }
+
+    Optional<SerialEpisode> serialEpisode() {
+        return Optional.ofNullable(serialEpisode);
     }
 
     /// The operations of the tested episode, or else those that touched the evidence.

@@ -5,52 +5,42 @@ import static dev.ordeal.results.report.Descriptions.plural;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.record.RecordedExchange.Effect;
-import dev.ordeal.results.record.RecordedLogs;
-import dev.ordeal.results.trace.Span;
+import dev.ordeal.results.report.CallWeights.Weight;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.NavigableSet;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The operations that touched the evidence side by side, each with the calls that were made for it, and time from top to bottom.
 final class RequestLanes {
-    private static final int MAX_LANES = 3;
     private static final int MAX_CALLS_PER_LANE = 150;
 
     /// So many calls fit on the first screen.
     private static final int MAX_UNFOLDED = 11;
 
     private static final int MAX_FAULT_ROWS = 6;
+    private static final int MAX_DISK_ROWS = 8;
     private static final int MAX_REQUEST = 110;
     private static final int MAX_RESPONSE = 50;
+
+    /// What a client got is often the damage itself.
+    private static final int MAX_RESPONSE_TO_CLIENT = 80;
+
     private static final long SLOW_NANOS = 400_000_000;
 
-    /// From the most important to the least.
-    enum Weight {
-        /// An end of the window, or a write of the damage.
-        KEY,
-        /// A call with the values of the damage, or one that failed, was repeated or lost its response.
-        TOUCH,
-        /// A client's request, or the end of a transaction.
-        FRAME,
-        WRITE,
-        READ,
-        /// The commands of a job queue, and requests that a proxy passes on.
-        BOOKKEEPING
-    }
+    /// The lane of a row that spans all of them.
+    private static final int ALL = -1;
 
-    /// @param lane -1 for a fault, which has only a text
+    /// @param lane [#ALL] for a fault, which has no route, and for a disk call that may be that of any lane
     /// @param whole the request and the response as they were recorded
     /// @param folded whether the page shows it only on demand
     /// @param label what the experiments say about this call; mostly empty
@@ -65,7 +55,27 @@ final class RequestLanes {
             Weight weight,
             boolean folded,
             boolean inWindow,
-            String label) {}
+            String label) {
+        private boolean isPlainDiskCall() {
+            return route.endsWith(DiskCalls.DISK) && response.isEmpty() && label.isEmpty();
+        }
+
+        private Row followedBy(Row next) {
+            String both = whole + "\n" + next.whole;
+            return new Row(
+                    atNanos,
+                    lane,
+                    route,
+                    Descriptions.cut(both.replace("\n", ", "), 2 * MAX_REQUEST),
+                    response,
+                    both,
+                    guess,
+                    weight,
+                    folded,
+                    inWindow,
+                    label);
+        }
+    }
 
     record Page(List<String> lanes, List<Row> rows, List<String> notes) {
         Page withoutFolded() {
@@ -73,144 +83,51 @@ final class RequestLanes {
         }
     }
 
-    /// @param name short, for a terminal
-    private record Lane(String name, String heading, List<ServiceCall> calls) {}
-
     private final ReportedRun run;
     private final Damage damage;
     private final @Nullable ServiceCall opening;
     private final @Nullable ServiceCall closing;
-    private final List<Lane> lanes;
+    private final List<RequestLane> lanes;
+    private final List<Hold> holds;
     private final List<Row> rows = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
-    /// Empty if no calls were traced for the evidence. A client's own HTTP request alone says no more than its operation.
+    /// Empty if no calls were traced for the evidence. For a replicated system, a client's own HTTP request says no more than its operation.
     static Optional<RequestLanes> of(ReportedRun run, Damage damage) {
-        List<Lane> lanes = lanes(run, damage);
+        List<RequestLane> traced = RequestLane.allOf(run, damage);
+        List<RequestLane> lanes =
+                traced.isEmpty() ? new LastCalls(run, damage).lane().stream().toList() : traced;
         boolean hasCalls =
                 lanes.stream()
-                        .flatMap(lane -> lane.calls.stream())
+                        .flatMap(lane -> lane.calls().stream())
                         .anyMatch(call ->
-                                !run.isFromClient(call) || call.is(RecordedExchange::isSql));
-        return hasCalls || (run.proof().isPresent() && !lanes.isEmpty())
-                ? Optional.of(new RequestLanes(run, damage, lanes))
-                : Optional.empty();
+                                run.isApplication()
+                                        || !run.isFromClient(call)
+                                        || call.is(RecordedExchange::isSql));
+        return hasCalls ? Optional.of(new RequestLanes(run, damage, lanes)) : Optional.empty();
     }
 
-    /// The statements of a transaction stay with its write, even if they were guessed to belong to another operation.
-    private static List<Lane> lanes(ReportedRun run, Damage damage) {
-        List<Operation> operations = run.suspects();
-        Map<Object, List<ServiceCall>> byOwner = new LinkedHashMap<>();
-        operations.forEach(operation -> byOwner.put(operation.index(), new ArrayList<>()));
-        Set<ServiceCall> placed = new HashSet<>();
-        for (ServiceCall write : damage.writes()) {
-            Object owner = write.operation() < 0 ? write.connection() : write.operation();
-            transaction(write, run.calls()).stream()
-                    .filter(placed::add)
-                    .forEach(byOwner.computeIfAbsent(owner, first -> new ArrayList<>())::add);
-        }
-        Set<ServiceCall> touches = new HashSet<>(damage.touches());
-        for (ServiceCall call : run.calls()) {
-            boolean isOfOnlyOperation =
-                    call.operation() < 0 && operations.size() == 1 && touches.contains(call);
-            List<ServiceCall> lane =
-                    byOwner.get(
-                            isOfOnlyOperation ? operations.getFirst().index() : call.operation());
-            if (lane != null && placed.add(call)) {
-                lane.add(call);
-            }
-        }
-        return byOwner.entrySet().stream()
-                .filter(owned -> !owned.getValue().isEmpty())
-                .limit(MAX_LANES)
-                .map(owned -> lane(run, owned.getKey(), owned.getValue()))
-                .toList();
-    }
-
-    private static Lane lane(ReportedRun run, Object owner, List<ServiceCall> calls) {
-        calls.sort(Comparator.comparingLong(ServiceCall::sentNanos));
-        if (owner instanceof Integer index) {
-            Operation operation = run.history().operation(index);
-            String heading =
-                    "#%s %s (%s)"
-                            .formatted(
-                                    index,
-                                    Descriptions.what(operation),
-                                    Descriptions.outcome(operation));
-            return new Lane("#" + index, heading, calls);
-        }
-        ServiceCall.Connection connection = calls.getFirst().connection();
-        String name = connection.from() + ":" + connection.fromPort();
-        return new Lane(name, "the connection from " + name + " to " + connection.to(), calls);
-    }
-
-    /// Only the write itself if it is in no transaction.
-    private static List<ServiceCall> transaction(ServiceCall write, List<ServiceCall> calls) {
-        List<ServiceCall> open = null;
-        for (ServiceCall call : calls) {
-            if (!call.connection().equals(write.connection())) {
-                continue;
-            }
-            if (open == null && call.is(exchange -> exchange.effect() == Effect.BEGIN)) {
-                open = new ArrayList<>();
-            }
-            if (open == null) {
-                if (call.equals(write)) {
-                    break;
-                }
-                continue;
-            }
-            open.add(call);
-            if (call.is(RecordedExchange::endsTransaction)) {
-                if (open.contains(write)) {
-                    break;
-                }
-                open = null;
-            }
-        }
-        return open == null ? List.of(write) : open;
-    }
-
-    private RequestLanes(ReportedRun run, Damage damage, List<Lane> lanes) {
+    private RequestLanes(ReportedRun run, Damage damage, List<RequestLane> lanes) {
         this.run = run;
         this.damage = damage;
         this.lanes = lanes;
         opening = run.proof().flatMap(Proof::opening).orElse(null);
         closing = run.proof().flatMap(Proof::closing).orElse(null);
-        Map<ServiceCall, Weight> weights = new LinkedHashMap<>();
-        lanes.forEach(lane -> lane.calls.forEach(call -> weights.put(call, weight(call, lane))));
-        List<ServiceCall> ranked = ranked(weights);
-        Set<ServiceCall> unfolded =
-                ranked.stream()
-                        .filter(call -> weights.get(call) != Weight.BOOKKEEPING)
-                        // Other calls would only distract from those with the values of a row.
-                        .filter(call ->
-                                damage.rows().isEmpty()
-                                        || weights.size() <= 3 * MAX_UNFOLDED
-                                        || weights.getOrDefault(call, Weight.READ)
-                                                        .compareTo(Weight.FRAME)
-                                                <= 0)
-                        .limit(MAX_UNFOLDED)
-                        .collect(Collectors.toSet());
-        for (Lane lane : lanes) {
-            Set<ServiceCall> own = new HashSet<>(lane.calls);
-            List<ServiceCall> kept =
-                    ranked.stream().filter(own::contains).limit(MAX_CALLS_PER_LANE).toList();
-            kept.forEach(call ->
-                    rows.add(
-                            row(
-                                    call,
-                                    lane,
-                                    weights.getOrDefault(call, Weight.READ),
-                                    !unfolded.contains(call))));
-            if (kept.size() < own.size()) {
-                notes.add(
-                        "Not shown: %s of %s."
-                                .formatted(plural(own.size() - kept.size(), "call"), lane.name));
-            }
-        }
+        holds =
+                Hold.among(
+                        lanes.stream().flatMap(lane -> lane.calls().stream()).toList(),
+                        run.timeline.struck());
+        List<ServiceCall> marked =
+                Stream.concat(Stream.of(opening, closing), holds.stream().map(Hold::call))
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .toList();
+        addCalls(new CallWeights(run, damage, lanes, marked), marked);
         addFaults();
         rows.sort(Comparator.comparingLong(Row::atNanos));
+        if (rows.stream().filter(Row::isPlainDiskCall).count() > MAX_DISK_ROWS) {
+            joinDiskCalls();
+        }
         if (run.traces().leftOut() > 0) {
             notes.add(
                     "The record lacks %s from the middle of this long run."
@@ -218,119 +135,128 @@ final class RequestLanes {
         }
     }
 
-    /// Of calls with the same weight, those come first that are nearest to a key call, or else to the end.
-    private static List<ServiceCall> ranked(Map<ServiceCall, Weight> weights) {
-        NavigableSet<Long> moments = new TreeSet<>();
-        weights.forEach((call, weight) -> {
-            if (weight == Weight.KEY) {
-                moments.add(call.sentNanos());
+    private void addCalls(CallWeights weights, List<ServiceCall> marked) {
+        List<ServiceCall> shared =
+                run.diskCalls().stream().filter(call -> call.operation() < 0).toList();
+        Set<ServiceCall> repeats = repeatedDiskCalls();
+        repeats.removeAll(marked);
+        List<ServiceCall> ranked =
+                Stream.concat(weights.ranked().stream(), shared.stream())
+                        .filter(call -> !repeats.contains(call))
+                        .toList();
+        Set<ServiceCall> unfolded =
+                ranked.stream()
+                        .filter(call -> weights.of(call) != Weight.BOOKKEEPING && !call.isToDisk())
+                        // Other calls would only distract from those with the values of a row.
+                        .filter(call ->
+                                damage.rows().isEmpty()
+                                        || weights.size() <= 3 * MAX_UNFOLDED
+                                        || weights.of(call).compareTo(Weight.FRAME) <= 0)
+                        .limit(MAX_UNFOLDED)
+                        .collect(Collectors.toCollection(HashSet::new));
+        unfolded.removeAll(
+                unfolded.stream()
+                        .filter(call -> weights.of(call).compareTo(Weight.FRAME) > 0)
+                        .filter(call -> hasFoldedTwin(call, unfolded))
+                        .toList());
+        for (int lane = ALL; lane < lanes.size(); lane++) {
+            Set<ServiceCall> own = new HashSet<>(lane == ALL ? shared : lanes.get(lane).calls());
+            own.removeAll(repeats);
+            List<ServiceCall> kept =
+                    ranked.stream()
+                            .filter(own::contains)
+                            .limit(MAX_CALLS_PER_LANE)
+                            .sorted(RequestLane.AS_SENT)
+                            .toList();
+            for (ServiceCall call : kept) {
+                rows.add(
+                        row(
+                                call,
+                                lane,
+                                weights.of(call),
+                                !call.isToDisk() && !unfolded.contains(call)));
             }
-        });
-        if (moments.isEmpty()) {
-            moments.add(
-                    weights.keySet().stream()
-                            .mapToLong(ServiceCall::sentNanos)
-                            .max()
-                            .orElseThrow());
+            if (kept.size() < own.size()) {
+                notes.add(
+                        "Not shown: %s of %s."
+                                .formatted(
+                                        plural(own.size() - kept.size(), "call"),
+                                        lane == ALL ? "the disk" : lanes.get(lane).name()));
+            }
         }
-        return weights.entrySet().stream()
-                .sorted(
-                        Map.Entry.<ServiceCall, Weight>comparingByValue()
-                                .thenComparingLong(entry ->
-                                        RecordedLogs.distance(moments, entry.getKey().sentNanos())))
-                .map(Map.Entry::getKey)
-                .toList();
+        if (!run.diskCalls().isEmpty()) {
+            notes.add(
+                    "A disk call stands below the request that was running, or across several. Reads of files are not recorded.");
+        }
     }
 
-    private Weight weight(ServiceCall call, Lane lane) {
-        if (call.equals(opening) || call.equals(closing) || damage.writes().contains(call)) {
-            return Weight.KEY;
-        }
-        if (run.isPassedOn(call)) {
-            return run.isFromClient(call) ? Weight.FRAME : Weight.BOOKKEEPING;
-        }
-        // The second request of a race has the same statements as the first.
-        boolean mirrorsWindow =
-                Stream.of(opening, closing)
-                        .anyMatch(end -> end != null && end.request().equals(call.request()));
-        if (mirrorsWindow || isUnanswered(call)) {
-            return Weight.TOUCH;
-        }
-        if (isBookkeeping(call, lane)) {
-            return Weight.BOOKKEEPING;
-        }
-        if (damage.writes().isEmpty()
-                ? call.is(RecordedExchange::failed) || isRepeated(call, lane)
-                : damage.touches().contains(call)) {
-            return Weight.TOUCH;
-        }
-        if (call.is(RecordedExchange::endsTransaction)) {
-            return Weight.FRAME;
-        }
-        return call.is(exchange -> !exchange.isWrite()) ? Weight.READ : Weight.WRITE;
+    /// A call that is shown for only one of two requests would suggest that the other one did not make it.
+    private boolean hasFoldedTwin(ServiceCall call, Set<ServiceCall> unfolded) {
+        return lanes.stream()
+                .map(lane ->
+                        lane.calls().stream()
+                                .filter(other -> other.name().equals(call.name()))
+                                .toList())
+                .anyMatch(twins -> !twins.isEmpty() && Collections.disjoint(twins, unfolded));
     }
 
-    private static boolean isUnanswered(ServiceCall call) {
-        return call.answeredNanos() == Operation.NEVER
-                && !call.is(exchange -> !exchange.isDecoded());
+    /// A file is often written in many small pieces, for which one row is enough.
+    private Set<ServiceCall> repeatedDiskCalls() {
+        Set<ServiceCall> repeats = new HashSet<>();
+        List<ServiceCall> calls = run.diskCalls();
+        for (int i = 1; i < calls.size(); i++) {
+            if (calls.get(i).repeats(calls.get(i - 1))
+                    && calls.get(i).operation() == calls.get(i - 1).operation()) {
+                repeats.add(calls.get(i));
+            }
+        }
+        return repeats;
     }
 
-    /// A job queue sends many Redis commands around the calls of the job itself.
-    private boolean isBookkeeping(ServiceCall call, Lane lane) {
-        return isOfJob(call)
-                && isRedis(call)
-                && lane.calls.stream().anyMatch(other -> isOfJob(other) && !isRedis(other));
+    /// Makes one row of the disk calls that follow each other in a lane.
+    private void joinDiskCalls() {
+        for (int i = rows.size() - 1; i > 0; i--) {
+            Row earlier = rows.get(i - 1);
+            Row later = rows.get(i);
+            if (earlier.isPlainDiskCall()
+                    && later.isPlainDiskCall()
+                    && earlier.lane == later.lane
+                    && earlier.route.equals(later.route)) {
+                rows.set(i - 1, earlier.followedBy(rows.remove(i)));
+            }
+        }
     }
 
-    private boolean isOfJob(ServiceCall call) {
-        Span span = call.span();
-        return span != null && run.traces().isOfJob(span);
-    }
-
-    private static boolean isRedis(ServiceCall call) {
-        return call.is(exchange -> exchange.protocol().equals("resp"));
-    }
-
-    /// Whether the operation sent this write more than once.
-    private static boolean isRepeated(ServiceCall call, Lane lane) {
-        return !call.is(exchange -> !exchange.isWrite())
-                && lane.calls.stream()
-                        .anyMatch(other -> other.repeats(call) || call.repeats(other));
-    }
-
-    private Row row(ServiceCall call, Lane lane, Weight weight, boolean isFolded) {
-        String from = run.isFromClient(call) ? "client" : call.from();
-        String label = "";
+    private Row row(ServiceCall call, int lane, Weight weight, boolean isFolded) {
+        Optional<Hold> hold = holds.stream().filter(held -> held.call().equals(call)).findFirst();
+        List<String> labels = new ArrayList<>(hold.map(Hold::label).stream().toList());
         if (call.equals(opening)) {
-            label = "the window opens after this";
+            labels.add("the window opens after this");
         } else if (call.equals(closing)) {
-            label = "the window closes with this";
+            labels.add("the window closes with this");
         }
+        // A call that was held back takes effect when it arrives, after the request that overtook
+        // it.
+        boolean isLate =
+                call.equals(closing) || hold.filter(held -> !held.isOfResponse()).isPresent();
+        long atNanos = isLate ? call.arrivedNanos() : call.sentNanos();
         return new Row(
-                call.equals(closing) ? closingNanos(call) : call.sentNanos(),
-                lanes.indexOf(lane),
-                from + " → " + call.to(),
+                atNanos,
+                lane,
+                (run.isFromClient(call) ? "client" : call.from()) + " → " + call.to(),
                 text(call),
                 response(call),
-                call.request() + (call.reply() == null ? "" : "\n\n" + call.response()),
-                call.isGuess(),
+                call.request() + (call.response().isEmpty() ? "" : "\n\n" + call.response()),
+                call.isGuess() && !lanes.getFirst().name().isEmpty(),
                 weight,
                 isFolded,
-                isInWindow(call.sentNanos()),
-                label);
-    }
-
-    /// A call that was held back closes the window when it arrives, after the request that overtook it.
-    private static long closingNanos(ServiceCall call) {
-        return call.decoded()
-                .map(exchange -> exchange.steps().read())
-                .map(RecordedExchange.Step::nanos)
-                .orElse(call.sentNanos());
+                isInWindow(atNanos),
+                String.join("; ", labels));
     }
 
     private boolean isInWindow(long nanos) {
         return closing != null
-                && nanos <= closingNanos(closing)
+                && nanos <= closing.arrivedNanos()
                 && (opening == null || nanos >= opening.sentNanos());
     }
 
@@ -351,51 +277,83 @@ final class RequestLanes {
                 : Descriptions.cut(call.name() + " … " + values, MAX_REQUEST);
     }
 
-    private static String response(ServiceCall call) {
+    /// Empty for a disk call.
+    private String response(ServiceCall call) {
+        int max = run.isFromClient(call) ? MAX_RESPONSE_TO_CLIENT : MAX_RESPONSE;
         if (call.reply() == null) {
             return call.decoded()
-                    .map(exchange -> exchange.briefResponse(MAX_RESPONSE))
+                    .map(exchange -> exchange.briefResponse(max))
                     .orElse("no response");
         }
         long took = call.lastNanos() - call.sentNanos();
         return call.decoded()
-                        .map(exchange -> exchange.briefResponse(MAX_RESPONSE))
-                        .orElseGet(() -> Descriptions.cut(call.response(), MAX_RESPONSE))
+                        .map(exchange -> exchange.briefResponse(max))
+                        .orElseGet(() -> Descriptions.cut(call.response(), max))
                 + (took >= SLOW_NANOS ? " (after " + Descriptions.span(took) + ")" : "")
                 + (call.answeredNanos() == Operation.NEVER ? " (never received)" : "");
     }
 
     private void addFaults() {
-        var times =
+        LongSummaryStatistics times =
                 rows.stream()
                         .filter(row -> !row.folded)
                         .mapToLong(Row::atNanos)
                         .summaryStatistics();
-        long end = times.getMax() + (damage.isComplete() ? 0 : SLOW_NANOS);
+        List<Timeline.Strike> strikes =
+                run.serialEpisode()
+                        .map(episode -> List.of(episode.strike()))
+                        .orElseGet(() ->
+                                run.timeline.struck().stream()
+                                        .filter(strike -> isAmongCalls(strike, times))
+                                        .toList());
+        strikes.stream()
+                .flatMap(strike -> faultRows(strike, times.getMax()))
+                .limit(MAX_FAULT_ROWS)
+                .forEach(rows::add);
+    }
+
+    /// Work that is missing may have been lost in a crash just after its last call.
+    private boolean isAmongCalls(Timeline.Strike strike, LongSummaryStatistics times) {
+        long endNanos =
+                Math.max(times.getMax(), damage.isComplete() ? 0 : damage.times().getMax())
+                        + (strike.takesDown() && !damage.isComplete() ? SLOW_NANOS : 1_000_000);
+        return run.proof().isPresent()
+                || run.triage().minimal()
+                || (strike.toNanos() >= times.getMin() && strike.fromNanos() <= endNanos);
+    }
+
+    private Stream<Row> faultRows(Timeline.Strike strike, long lastCallNanos) {
+        for (Hold hold : holds) {
+            if (hold.strike().equals(strike)) {
+                RequestLane lane =
+                        lanes.stream()
+                                .filter(each -> each.calls().contains(hold.call()))
+                                .findFirst()
+                                .orElseThrow();
+                return Stream.of(fault(strike.fromNanos(), hold.inWords(lane.name()), ""));
+            }
+        }
         String closes =
-                closing == null && opening != null
+                closing == null && opening != null && !strike.isDelayOfOneCall()
                         ? run.proof()
                                 .flatMap(Proof::closingName)
                                 .map(name ->
                                         "a healthy request goes on with " + name.replace("`", ""))
                                 .orElse("")
                         : "";
-        run.timeline.strikes().stream()
-                .filter(strike -> strike.skipped() == null && strike.toNanos() >= times.getMin())
-                .filter(strike -> strike.fromNanos() <= end + 1_000_000 || run.proof().isPresent())
-                .flatMap(strike ->
-                        Stream.of(
-                                        fault(strike.fromNanos(), strike.inWords(), closes),
-                                        fault(strike.toNanos(), strike.name() + " ends", ""))
-                                .limit(strike.toNanos() <= times.getMax() ? 2 : 1))
-                .limit(MAX_FAULT_ROWS)
-                .forEach(rows::add);
+        return Stream.of(
+                        fault(strike.fromNanos(), strike.inWords(), closes),
+                        fault(strike.toNanos(), FaultWords.end(strike), ""))
+                .limit(
+                        strike.toNanos() <= lastCallNanos && !strike.variant().startsWith("forget")
+                                ? 2
+                                : 1);
     }
 
     private Row fault(long atNanos, String text, String label) {
         return new Row(
                 atNanos,
-                -1,
+                ALL,
                 "",
                 text,
                 "",
@@ -407,8 +365,13 @@ final class RequestLanes {
                 label);
     }
 
+    /// Whether the first screen has room for more.
+    boolean isShort() {
+        return lanes.size() == 1 || rows.stream().filter(row -> !row.folded).count() < MAX_UNFOLDED;
+    }
+
     Page page() {
-        return new Page(lanes.stream().map(Lane::heading).toList(), rows, notes);
+        return new Page(lanes.stream().map(RequestLane::heading).toList(), rows, notes);
     }
 
     /// The most important rows for a terminal, each indented by its lane.
@@ -416,7 +379,9 @@ final class RequestLanes {
         return rows.reversed().stream()
                 .filter(row -> !row.folded)
                 // The cause lists the faults too.
-                .sorted(Comparator.comparing(row -> row.lane < 0 ? Weight.FRAME : row.weight))
+                .sorted(
+                        Comparator.comparing(
+                                row -> row.route.isEmpty() ? Weight.FRAME : row.weight))
                 .limit(max)
                 .sorted(Comparator.comparingInt(rows::indexOf))
                 .map(row ->
@@ -428,16 +393,19 @@ final class RequestLanes {
 
     private String line(Row row) {
         String label = row.label.isEmpty() ? "" : "  ◀ " + row.label;
-        return row.lane < 0
-                ? "── " + row.text + label
-                : "%s%s%s %s: %s ⇒ %s%s"
-                        .formatted(
-                                "    ".repeat(row.lane),
-                                lanes.get(row.lane).name,
-                                row.guess ? " (guess)" : "",
-                                row.route,
-                                row.text,
-                                row.response,
-                                label);
+        if (row.route.isEmpty()) {
+            return "── " + row.text + label;
+        }
+        return "%s%s%s: %s%s%s"
+                .formatted(
+                        row.lane == ALL
+                                ? ""
+                                : "    ".repeat(row.lane)
+                                        + (lanes.get(row.lane).name() + " ").stripLeading(),
+                        row.guess ? "(guess) " : "",
+                        row.route,
+                        row.text,
+                        row.response.isEmpty() ? "" : " ⇒ " + row.response,
+                        label);
     }
 }

@@ -27,12 +27,15 @@ record SerialColumns(String caption, List<String> heads, List<List<String>> rows
             JsonMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS).build();
 
     static List<SerialColumns> allOf(Judgement judgement) {
+        return anomalies(judgement).stream().map(SerialColumns::of).toList();
+    }
+
+    static List<Anomaly> anomalies(Judgement judgement) {
         return judgement.violated().stream()
                 .filter(finding -> finding.check().equals(SerialCheck.NAME))
                 .flatMap(finding ->
                         Stream.ofNullable(finding.details().figures().get(SerialCheck.ANOMALIES)))
                 .flatMap(anomalies -> Stream.of(JSON.convertValue(anomalies, Anomaly[].class)))
-                .map(SerialColumns::of)
                 .toList();
     }
 

@@ -44,7 +44,8 @@ record ServiceCall(
                 new Connection(exchange.from(), exchange.fromPort(), exchange.to()),
                 exchange.name(),
                 exchange.request(),
-                exchange.atNanos(),
+                // A poll whose response was lost has been waiting since it was sent.
+                exchange.receivedNanos() == null ? exchange.sentNanos() : exchange.atNanos(),
                 reply,
                 span.operation(),
                 span.isGuess(),
@@ -75,6 +76,23 @@ record ServiceCall(
         return decoded()
                 .map(exchange -> exchange.brief(max))
                 .orElseGet(() -> Descriptions.cut(request.replaceAll("\\s+", " "), max));
+    }
+
+    /// When the service read it, as far as the record tells.
+    long arrivedNanos() {
+        return decoded()
+                .map(exchange -> exchange.steps().read())
+                .map(RecordedExchange.Step::nanos)
+                .orElseGet(this::lastNanos);
+    }
+
+    /// False also if the decoder gave up before the response.
+    boolean isUnanswered() {
+        return answeredNanos() == Operation.NEVER && !is(exchange -> !exchange.isDecoded());
+    }
+
+    boolean isToDisk() {
+        return span == null && to().equals(DiskCalls.DISK);
     }
 
     /// When the service handled it; if it never did, when it was sent.

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Collects the requests of clients, and the calls between the services of an application. Where no decoder knows a protocol but its messages are text, a message to
 /// the lower port counts as a request, and the next one back as its response.
@@ -48,6 +49,17 @@ final class ServiceCalls {
         }
         calls.sort(Comparator.comparingLong(ServiceCall::sentNanos));
         return calls;
+    }
+
+    /// Those of a run, with its handshakes and empty polls.
+    static List<ServiceCall> withPolls(ReportedRun run) {
+        return Stream.concat(
+                        run.calls().stream(),
+                        run.traces().all().stream()
+                                .filter(span -> span.exchange().isNoise())
+                                .map(ServiceCall::of))
+                .sorted(RequestLane.AS_SENT)
+                .toList();
     }
 
     private List<ServiceCall> undecoded() {

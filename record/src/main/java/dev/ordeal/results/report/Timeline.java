@@ -65,27 +65,26 @@ record Timeline(
 
         /// `web was killed, before "call LPUSH jobs"`
         String inWords() {
-            String lasted = Descriptions.span(toNanos - fromNanos);
-            String was = nodes.size() > 1 ? "were" : "was";
-            String event =
-                    switch (kind) {
-                        case "power" -> where + " lost power";
-                        case "kill" -> where + " " + was + " killed";
-                        case "stop" -> where + " " + was + " told to stop";
-                        case "pause" -> where + " " + was + " paused for " + lasted;
-                        case "hold" -> "a message of " + where + " was held back for " + lasted;
-                        case "partition" ->
-                                "the network was partitioned for %s (%s)".formatted(lasted, where);
-                        default ->
-                                "the fault \"%s\" began, for %s%s"
-                                        .formatted(
-                                                name(),
-                                                lasted,
-                                                where.isEmpty() ? "" : " (" + where + ")");
-                    };
-            return trigger.isEmpty()
-                    ? event
-                    : event + ", " + trigger.replaceFirst(" <\\d+\"$", "\"");
+            return FaultWords.past(this) + (trigger.isEmpty() ? "" : ", " + moment());
+        }
+
+        /// Its trigger without the size of the message: `before "call LPUSH jobs"`.
+        String moment() {
+            return trigger.replaceFirst(" <\\d+\"$", "\"");
+        }
+
+        long lastedNanos() {
+            return toNanos - fromNanos;
+        }
+
+        boolean takesDown() {
+            return List.of("kill", "power", "stop").contains(kind);
+        }
+
+        /// Whether it only delays one request, so that another one can overtake it.
+        @JsonIgnore
+        boolean isDelayOfOneCall() {
+            return kind.equals("hold") || kind.equals("starve");
         }
 
         String begins() {
@@ -156,6 +155,11 @@ record Timeline(
                 history.nemesis(NemesisEvent.LeaderSeen.class).map(Leader::of).toList(),
                 history.nemesis(NemesisEvent.NodeFailed.class).map(Failure::of).toList(),
                 end);
+    }
+
+    /// The strikes that were not skipped.
+    List<Strike> struck() {
+        return strikes.stream().filter(strike -> strike.skipped() == null).toList();
     }
 
     /// The phase with load; the whole history if it has no phases.

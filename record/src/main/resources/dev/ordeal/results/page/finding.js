@@ -12,7 +12,8 @@ const finding = (() => {
       more ? el("p", { class: "hint" }, "and " + more + " more") : null);
   }
 
-  function cause({ claim, basis, observations, lead, faults, logs }) {
+  /** The log lines are folded if the requests need the room. */
+  function cause({ claim, basis, observations, lead, faults, logs }, logsAreOpen) {
     return el("div", { class: "cause" },
       claim ? el("p", { class: "claim" }, withCode(claim)) : null,
       basis ? el("p", { class: "hint basis" }, basis) : null,
@@ -20,7 +21,7 @@ const finding = (() => {
       // The requests of a tested cause show its one fault.
       claim && !faults.some((fault) => fault.includes(" undid ")) ? null : [el("p", {}, el("b", {}, lead)),
         faults.length ? el("ul", {}, faults.map((sentence) => el("li", {}, sentence))) : null],
-      logs.length ? el("details", {}, el("summary", {}, "Logged at that time: " + plural(logs.length, "line")), el("pre", {}, logs.join("\n"))) : null);
+      logs.length ? el("details", { open: logsAreOpen }, el("summary", {}, "Logged at that time: " + plural(logs.length, "line")), el("pre", {}, logs.join("\n"))) : null);
   }
 
   /** The operations side by side, with time from top to bottom. */
@@ -28,11 +29,11 @@ const finding = (() => {
     const label = (row) => (row.label ? el("b", { class: "label" }, row.label) : null);
     const call = (row) => el("details", {},
       el("summary", {},
-        el("span", { class: "hint" }, el("span", { class: "lane" }, lanes[row.lane].split(" ")[0] + " "), row.route, row.guess ? el("i", {}, " (guess)") : null), " ",
-        el("code", {}, row.text), " ", el("code", { class: "response" }, "⇒ " + row.response), label(row)),
+        el("span", { class: "hint" }, el("span", { class: "lane" }, lanes.length > 1 && row.lane >= 0 ? lanes[row.lane].split(" ")[0] + " " : null), row.route, row.guess ? el("i", {}, " (guess)") : null), " ",
+        el("code", {}, row.text), " ", row.response ? el("code", { class: "response" }, "⇒ " + row.response) : null, label(row)),
       el("pre", {}, row.whole));
     const cells = (row) => row.lane < 0
-      ? el("td", { colspan: lanes.length, class: "struck" }, row.text, label(row))
+      ? el("td", { colspan: lanes.length, class: row.route ? "shared" : "struck" }, row.route ? call(row) : [row.text, label(row)])
       : lanes.map((_, lane) => lane === row.lane ? el("td", { class: "lane" + lane + (row.weight === "KEY" ? " marked" : "") }, call(row)) : el("td", { class: "idle" }));
     const lines = rows.map((row) => el("tr", { hidden: row.folded, class: row.inWindow && "window" }, el("td", { class: "time" }, (row.atNanos / 1e9).toFixed(4) + " s"), cells(row)));
 

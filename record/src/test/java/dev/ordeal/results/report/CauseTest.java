@@ -296,6 +296,21 @@ final class CauseTest {
                         "api went silent: it sent nothing in the 60.0 s after `TAKE jobs` to queue at 0.025 s, which got no response.");
 
         call(55_000, 55_002, 40_001, "queue", "TAKE jobs", "JOB 2");
-        assertThat(brief("stale read", 0, 1)).doesNotContain("went silent");
+        assertThat(brief("stale read", 0, 1)).doesNotContain("went silent", "never sent it again");
+    }
+
+    @Test
+    void aWorkerWhoseTimerGoesOnHasOnlyStoppedPolling() throws IOException {
+        write(10, 20, "web", 7);
+        call(12, 14, 40_000, "queue", "TAKE jobs", "JOB 1");
+        message(25, "api", 40_000, "queue", 1, "TAKE jobs");
+        strike(30, "power", "silent", "queue");
+        call(55_000, 55_002, 40_001, "queue", "PING timer", "PONG");
+        read(60_000, 60_010, "web", null);
+
+        assertThat(brief("stale read", 0, 1))
+                .contains(
+                        "api sent `TAKE jobs` to queue at 0.025 s, which got no response, and never sent it again in the 60.0 s that followed.")
+                .doesNotContain("went silent");
     }
 }

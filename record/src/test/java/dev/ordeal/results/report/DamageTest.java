@@ -8,6 +8,7 @@ import dev.ordeal.results.record.TestedCause;
 import dev.ordeal.results.record.TestedCause.Change;
 import dev.ordeal.results.record.TestedCause.Experiment;
 import dev.ordeal.results.record.TestedCause.Point;
+import dev.ordeal.results.record.TriageNotes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,9 +76,17 @@ final class DamageTest {
                         "No cause was tested.",
                         "Of the run's 2 faults, 1 was in force during these calls:",
                         "#0 web → db: SELECT seats",
-                        "#0 web → db: INSERT seats",
+                        "#0 sent INSERT seats, which was held back for 28.0 ms",
                         "#1 web → db: SELECT seats",
-                        "#1 web → db: INSERT seats")
+                        "#1 web → db: INSERT seats",
+                        "#0 web → db: INSERT seats",
+                        "held back until here")
+                .startsWith(
+                        """
+                        VIOLATED: seats: the query found 1 row
+                            event      seat
+                            concert-1  3
+                        """)
                 .doesNotContain("It fails if", "paused");
         assertThat(run.text()).doesNotContain("process 1260");
     }
@@ -104,6 +113,17 @@ final class DamageTest {
         Files.writeString(folder.resolve("cause.json"), "{\"check\":");
         assertThat(report(TracedRun.ofSeatSoldTwice("concert-1")).brief())
                 .contains("No cause was tested.");
+    }
+
+    @Test
+    void theRecordOfATriageBeginsWithItsCheck() throws IOException {
+        TracedRun run = TracedRun.ofSeatSoldTwice("concert-1").alsoViolating("payments");
+        assertThat(report(run).brief()).startsWith("VIOLATED: seats");
+
+        TriageNotes.NONE.withCheck("payments").write(new RunDirectory(folder));
+        assertThat(run.report(folder, "seats").brief())
+                .startsWith("VIOLATED: payments")
+                .contains("Also violated: seats");
     }
 
     @Test

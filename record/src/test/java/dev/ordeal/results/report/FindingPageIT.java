@@ -78,7 +78,9 @@ final class FindingPageIT {
                 .containsExactly("event", "seat", EVENT, "3");
         assertThat(tab.texts(".claim code")).containsExactly("buy", "SELECT seats", "INSERT seats");
         assertThat(tab.texts(".requests .label"))
-                .containsExactly("the window opens after this", "the window closes with this");
+                .containsExactly(
+                        "the window opens after this",
+                        "held back until here; the window closes with this");
         assertThat(tab.texts(".requests .lane1.marked .response")).containsExactly("⇒ INSERT 1");
         assertThat(tab.texts("img")).isEmpty();
         if (width > 1000) {

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A record of two overlapping purchases, #0 and #1, to which a test adds calls. Times are in milliseconds, and each hop takes one.
@@ -25,6 +26,7 @@ final class TracedRun {
 
     final List<String> lines = new ArrayList<>(List.of("{\"credential\":\"t0ken-of-the-buyer\"}"));
 
+    private final List<Finding> otherFindings = new ArrayList<>();
     private String laterOperations = "";
     private List<Integer> evidence = List.of(0, 1);
     private @Nullable OffendingRows rows;
@@ -127,6 +129,16 @@ final class TracedRun {
         return this;
     }
 
+    /// Adds a second check that is violated.
+    TracedRun alsoViolating(String check) {
+        otherFindings.add(
+                new Finding(
+                        check,
+                        new Verdict.Violated(check, List.of(new Evidence("", check, List.of()))),
+                        Map.of()));
+        return this;
+    }
+
     /// Adds a fault of `web`.
     TracedRun withFault(String fault, long from, long to) {
         String event =
@@ -144,7 +156,8 @@ final class TracedRun {
         run.query(12, 14, "web", 1, "SELECT seats WHERE event = '" + event + "'", "max=2");
         run.query(22, 25, "web", 2, "SELECT seats WHERE event = '" + event + "'", "max=2");
         String insert = "INSERT seats (event, seat) VALUES ('" + event + "', 3)";
-        run.query(16, 50, "web", 1, insert, "INSERT 1");
+        run.query(17, 50, "web", 1, insert, "INSERT 1");
+        run.lines.add(run.lines.removeLast().replace("\"read\":18", "\"read\":46"));
         run.query(26, 30, "web", 2, insert, "INSERT 1");
         for (int i = 0; i < 10; i++) {
             run.query(
@@ -195,7 +208,11 @@ final class TracedRun {
                         facts,
                         TinyRun.history(folder, inOrder),
                         List.of(),
-                        new Judgement(List.of(new Finding("seats", verdict, Map.of()))));
+                        new Judgement(
+                                Stream.concat(
+                                                Stream.of(new Finding("seats", verdict, Map.of())),
+                                                otherFindings.stream())
+                                        .toList()));
         directory.write(facts);
         Reports.write(directory, facts, run);
         return run;

@@ -385,6 +385,7 @@ public final class Triage {
                         .repeating(judgement -> shownIn(judgement, plan, bug).isPresent())
                         .withProgress(listener::confirming);
         addNotes.accept(session.directory());
+        TriageNotes.read(session.directory()).withCheck(bug.check()).write(session.directory());
         try {
             JudgedRun judged = Executor.of(plan).record(session);
             return shownIn(judged.judgement(), plan, bug)

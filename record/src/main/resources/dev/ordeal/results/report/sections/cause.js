@@ -1,4 +1,4 @@
 (body, data) => {
   if (data.rows) document.querySelector(".banner").append(finding.rows(data.rows));
-  body.append(finding.cause(data.cause));
+  body.append(finding.cause(data.cause, data.hasRoom));
 }

@@ -73,7 +73,6 @@ public final class CauseExperiments {
                 EpisodeRecord.allIn(history).stream()
                         .filter(record -> applyTo(plan) && record.reached())
                         .map(record -> requests(record, history))
-                        .filter(requests -> !requests.isEmpty())
                         .findFirst();
         Trials trials = new Trials(plan, check, showsBug, variant -> Try.of(variant, executor));
         return operations

@@ -1,0 +1,114 @@
+package dev.ordeal.results.report;
+
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.results.record.Mentions;
+import dev.ordeal.results.record.RecordedExchange;
+import dev.ordeal.results.record.RecordedExchange.Effect;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// A column of [RequestLanes]: the calls that were made for one operation or on one connection.
+///
+/// @param name short, for a terminal; empty if the calls are those of a service
+/// @param calls in the order in which they were sent
+record RequestLane(String name, String heading, List<ServiceCall> calls) {
+    private static final int MAX_LANES = 3;
+
+    /// The calls of a pipeline have one time.
+    static final Comparator<ServiceCall> AS_SENT =
+            Comparator.comparingLong(ServiceCall::sentNanos)
+                    .thenComparingInt(call -> call.decoded().map(RecordedExchange::id).orElse(0));
+
+    /// The earliest first. The statements of a transaction stay with its write, even if they were guessed to belong to another operation.
+    static List<RequestLane> allOf(ReportedRun run, Damage damage) {
+        List<Operation> operations = run.suspects();
+        Map<Object, List<ServiceCall>> byOwner = new LinkedHashMap<>();
+        operations.forEach(operation -> byOwner.put(operation.index(), new ArrayList<>()));
+        Set<ServiceCall> placed = new HashSet<>();
+        for (ServiceCall write : damage.writes()) {
+            Object owner = write.operation() < 0 ? write.connection() : write.operation();
+            transaction(write, run.calls()).stream()
+                    .filter(placed::add)
+                    .forEach(byOwner.computeIfAbsent(owner, first -> new ArrayList<>())::add);
+        }
+        Set<ServiceCall> touches = new HashSet<>(damage.touches());
+        for (ServiceCall call :
+                Stream.concat(run.calls().stream(), run.diskCalls().stream()).toList()) {
+            List<ServiceCall> lane =
+                    byOwner.get(
+                            call.operation() < 0 && touches.contains(call)
+                                    ? ownerOfJob(call, operations)
+                                    : call.operation());
+            if (lane != null && placed.add(call)) {
+                lane.add(call);
+            }
+        }
+        return byOwner.entrySet().stream()
+                .filter(owned -> !owned.getValue().isEmpty())
+                .limit(MAX_LANES)
+                .map(owned -> of(run, owned.getKey(), owned.getValue()))
+                .sorted(Comparator.comparing(lane -> lane.calls.getFirst(), AS_SENT))
+                .toList();
+    }
+
+    /// For a call that no trace leads to; negative if its values do not tell.
+    private static int ownerOfJob(ServiceCall call, List<Operation> operations) {
+        return operations.stream()
+                .filter(operation ->
+                        operations.size() == 1 || Mentions.identifies(call.text(), operation))
+                .map(Operation::index)
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private static RequestLane of(ReportedRun run, Object owner, List<ServiceCall> calls) {
+        calls.sort(AS_SENT);
+        if (owner instanceof Integer index) {
+            Operation operation = run.history().operation(index);
+            String heading =
+                    "#%s %s (%s)"
+                            .formatted(
+                                    index,
+                                    Descriptions.what(operation),
+                                    Descriptions.outcome(operation));
+            return new RequestLane("#" + index, heading, calls);
+        }
+        ServiceCall.Connection connection = calls.getFirst().connection();
+        String name = connection.from() + ":" + connection.fromPort();
+        return new RequestLane(
+                name, "the connection from " + name + " to " + connection.to(), calls);
+    }
+
+    /// Only the write itself if it is in no transaction.
+    private static List<ServiceCall> transaction(ServiceCall write, List<ServiceCall> calls) {
+        List<ServiceCall> open = null;
+        for (ServiceCall call : calls) {
+            if (!call.connection().equals(write.connection())) {
+                continue;
+            }
+            if (open == null && call.is(exchange -> exchange.effect() == Effect.BEGIN)) {
+                open = new ArrayList<>();
+            }
+            if (open == null) {
+                if (call.equals(write)) {
+                    break;
+                }
+                continue;
+            }
+            open.add(call);
+            if (call.is(RecordedExchange::endsTransaction)) {
+                if (open.contains(write)) {
+                    break;
+                }
+                open = null;
+            }
+        }
+        return open == null ? List.of(write) : open;
+    }
+}

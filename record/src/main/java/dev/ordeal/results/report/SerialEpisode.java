@@ -1,0 +1,86 @@
+package dev.ordeal.results.report;
+
+import static dev.ordeal.results.report.Descriptions.code;
+
+import dev.ordeal.checker.EpisodeRecord;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.serial.Anomaly;
+import dev.ordeal.checker.serial.Purpose;
+import dev.ordeal.checker.serial.SerialCheck;
+import java.util.List;
+import java.util.Optional;
+
+/// The episode of the serial check that a report shows: two requests and their one fault. The other episodes of the run repeat it on other
+/// keys, or are the references with which it was compared.
+///
+/// @param pair a request and the one that overtook it, or its retry
+record SerialEpisode(
+        Anomaly anomaly, List<Operation> pair, Timeline.Strike strike, boolean isRetry) {
+    /// Empty unless the first violation is one of the serial check.
+    static Optional<SerialEpisode> of(ReportedRun run, Judgement judgement) {
+        if (!judgement.violated().getFirst().check().equals(SerialCheck.NAME)) {
+            return Optional.empty();
+        }
+        return SerialColumns.anomalies(judgement).stream()
+                .limit(1)
+                .filter(anomaly -> anomaly.operations().size() >= 2)
+                .flatMap(anomaly -> of(run, anomaly).stream())
+                .findFirst();
+    }
+
+    private static Optional<SerialEpisode> of(ReportedRun run, Anomaly anomaly) {
+        List<Operation> pair =
+                anomaly.operations().stream().limit(2).map(run.history()::operation).toList();
+        return EpisodeRecord.allIn(run.history()).stream()
+                .filter(episode -> episode.operations(run.history()).contains(pair.getFirst()))
+                .flatMap(episode ->
+                        run.timeline.struck().stream()
+                                .filter(strike -> strike.id() == episode.number() + 1)
+                                .map(strike ->
+                                        new SerialEpisode(
+                                                anomaly,
+                                                pair,
+                                                strike,
+                                                episode.purpose().equals(Purpose.RETRY.label()))))
+                .findFirst();
+    }
+
+    /// The check has put its fault at this one call, so it knows no window.
+    String claim() {
+        String first = code(pair.getFirst().f());
+        if (isRetry) {
+            return "It fails if %s%s, and %s is sent again. Without that fault, it does not."
+                    .formatted(
+                            FaultWords.condition(strike),
+                            strike.trigger().isEmpty() ? "" : " " + moment(),
+                            first);
+        }
+        boolean isSameKind = pair.getFirst().f().equals(pair.getLast().f());
+        return "It fails if %s runs while %s is held up %s. One after the other, it does not."
+                .formatted(
+                        (isSameKind ? "a second " : "") + code(pair.getLast().f()),
+                        isSameKind ? "the first" : first,
+                        moment());
+    }
+
+    /// ``before `UPDATE seats` ``
+    private String moment() {
+        String[] parts = strike.moment().split("\"", 2);
+        return parts.length < 2
+                ? strike.moment()
+                : parts[0] + Proof.name(parts[1].replaceFirst("\"$", ""));
+    }
+
+    String basis() {
+        return "Tested by the serial check: it failed on %s, and never with the same requests one after the other. The fault was not moved to find a window."
+                .formatted(Descriptions.plural(anomaly.keys().size(), "key"));
+    }
+
+    /// The last parts of the paths of the fields that differ, such as `seat`.
+    List<String> fieldNames() {
+        return anomaly.rows().stream()
+                .map(row -> row.field().substring(row.field().lastIndexOf('/') + 1))
+                .toList();
+    }
+}
