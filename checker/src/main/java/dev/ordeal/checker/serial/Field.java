@@ -22,10 +22,9 @@ record Field(String path, Aspect aspect) implements Comparable<Field> {
             Comparator.comparing(Field::aspect).thenComparing(Field::path);
 
     /// Of two fields that differ, the outer one says more.
-    static final Comparator<Field> MOST_TELLING_FIRST =
+    static final Comparator<Field> OUTER_FIRST =
             Comparator.comparing(Field::aspect)
-                    .thenComparingInt(field -> field.path.split("/", -1).length)
-                    .thenComparing(Field::path);
+                    .thenComparingInt(field -> field.path.split("/", -1).length);
 
     String read() {
         String[] names = path.split("/", 3);

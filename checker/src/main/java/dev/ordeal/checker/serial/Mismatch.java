@@ -103,9 +103,9 @@ final class Mismatch {
         List<Field> impossible =
                 nearest.stream()
                         .filter(field -> byOrder.stream().allMatch(other -> other.contains(field)))
-                        .sorted(Field.MOST_TELLING_FIRST)
+                        .sorted(mostTellingFirst())
                         .toList();
-        NavigableSet<Field> others = new TreeSet<>(Field.MOST_TELLING_FIRST);
+        NavigableSet<Field> others = new TreeSet<>(mostTellingFirst());
         others.addAll(nearest);
         if (impossible.isEmpty()) {
             // A mixture of two orders is only recognizable with the fields of both.
@@ -113,6 +113,15 @@ final class Mismatch {
         }
         return withoutConsequences(
                 Stream.concat(impossible.stream(), others.stream()).distinct().toList());
+    }
+
+    /// A long value, such as a URL, often only contains a short one.
+    private Comparator<Field> mostTellingFirst() {
+        State serial = references.after(pair.shown().getFirst());
+        return Field.OUTER_FIRST
+                .thenComparingInt(field -> String.join("", serial.at(field)).length())
+                .thenComparingInt(field -> field.path().length())
+                .thenComparing(Field::path);
     }
 
     private NavigableSet<Field> differences(State serial) {

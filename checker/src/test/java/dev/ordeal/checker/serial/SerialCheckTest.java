@@ -155,6 +155,16 @@ final class SerialCheckTest {
     }
 
     @Test
+    void theShortestValueNamesAFinding() {
+        IntFunction<Reply> page = n -> new Reply(200, Map.of("link", "/p/v" + n, "slug", "v" + n));
+        serial = page;
+
+        assertThat(result(race(200, 200, page.apply(1))).anomalies().getFirst().rows())
+                .map(Anomaly.Row::field)
+                .containsExactly("item/slug", "item/link");
+    }
+
+    @Test
     void valuesInTheWrongRowsAreAnAnomaly() {
         serial =
                 done ->
