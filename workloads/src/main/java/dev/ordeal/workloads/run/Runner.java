@@ -107,6 +107,9 @@ public final class Runner {
 
     private boolean checksProgress;
 
+    /// Serial episodes bring their own reads, and no check looks at the operations after them.
+    private boolean endsWithLoad;
+
     /// Null: no check of the user reads or waits within the run.
     private @Nullable FinalRounds finalRounds;
 
@@ -192,8 +195,8 @@ public final class Runner {
         }
         recoveryTime = Patience.of(scenario).ofProgress();
         checksProgress = scenario.checks().contains(DescribedWorkload.PROGRESS_CHECK);
-        if (!scenario.hasSerialEpisodes()
-                && (programs != null || !spec.finalChecks().declared().isEmpty())) {
+        endsWithLoad = scenario.hasSerialEpisodes();
+        if (!endsWithLoad && (programs != null || !spec.finalChecks().declared().isEmpty())) {
             finalRounds =
                     new FinalRounds(
                             scenario,
@@ -245,8 +248,10 @@ public final class Runner {
         }
         return orCut(
                 load().thenCompose(loaded -> cluster.restart().exceptionally(this::cutBecauseOf))
-                        .thenCompose(restarted -> awaitProgress())
-                        .thenCompose(healed -> readBack())
+                        .thenCompose(restarted ->
+                                endsWithLoad
+                                        ? skipReads()
+                                        : awaitProgress().thenCompose(healed -> readBack()))
                         .thenCompose(
                                 read -> probes == null ? completedFuture(null) : probes.probeKeys())
                         .thenCompose(read -> agree(scheduler.nanos() + healingNanos()))
@@ -620,6 +625,11 @@ public final class Runner {
         return demand(patience(healingNanos()), healingNanos() / 2)
                 .thenCompose(answered ->
                         answered || probes == null ? completedFuture(null) : probes.awaitKinds());
+    }
+
+    private CompletableFuture<Void> skipReads() {
+        enter(RunPhase.FINAL);
+        return completedFuture(null);
     }
 
     private CompletableFuture<Void> readBack() {
