@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -75,10 +76,32 @@ record RequestTrace(List<Point> holds, List<Point> crashes, boolean writes, long
     ///     make calls too
     static RequestTrace of(List<EpisodeRecord> references, List<Event> events, Services services) {
         EpisodeRecord first = references.getFirst();
-        return of(
-                common(references, events, services, EpisodeRecord::recoveryNanos),
-                common(references, events, services, EpisodeRecord::readsNanos),
-                first.recoveryNanos() - first.requestsNanos());
+        BiFunction<ToLongFunction<EpisodeRecord>, ToLongFunction<EpisodeRecord>, List<Point>>
+                between = (begin, end) -> common(references, events, services, begin, end);
+        List<Point> untilAnswer =
+                between.apply(EpisodeRecord::requestsNanos, EpisodeRecord::recoveryNanos);
+        List<Point> untilReads =
+                between.apply(EpisodeRecord::requestsNanos, EpisodeRecord::readsNanos);
+        List<Point> ofReads = between.apply(EpisodeRecord::readsNanos, EpisodeRecord::endNanos);
+        return of(untilAnswer, untilReads, first.recoveryNanos() - first.requestsNanos())
+                .withoutBookkeeping(ofReads);
+    }
+
+    /// Many applications begin every request by noting the use of its token or session. Nothing has happened yet at that statement, and a
+    /// kill there costs a restart.
+    ///
+    /// @param ofReads the events of requests that change nothing
+    RequestTrace withoutBookkeeping(List<Point> ofReads) {
+        if (holds.size() < 2
+                || !holds.getFirst().event.matches(Event.CALL + " (UPDATE|INSERT) .+")
+                || !ofReads.contains(holds.getFirst())) {
+            return this;
+        }
+        return new RequestTrace(
+                holds.subList(1, holds.size()).stream().toList(),
+                crashes.stream().filter(point -> !point.equals(holds.getFirst())).toList(),
+                writes,
+                nanos);
     }
 
     /// @param untilAnswer the events of the request
@@ -180,11 +203,16 @@ record RequestTrace(List<Point> holds, List<Point> crashes, boolean writes, long
             List<EpisodeRecord> references,
             List<Event> events,
             Services services,
+            ToLongFunction<EpisodeRecord> begin,
             ToLongFunction<EpisodeRecord> end) {
         List<Point> common = null;
         for (EpisodeRecord reference : references) {
             List<Point> own =
-                    points(events, services, reference.requestsNanos(), end.applyAsLong(reference));
+                    points(
+                            events,
+                            services,
+                            begin.applyAsLong(reference),
+                            end.applyAsLong(reference));
             common =
                     common == null
                             ? own

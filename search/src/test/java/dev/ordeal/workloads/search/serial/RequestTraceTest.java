@@ -50,6 +50,20 @@ final class RequestTraceTest {
     }
 
     @Test
+    void aFirstWriteThatReadsAlsoMakeIsNeitherHeldNorInterrupted() {
+        add("api", "db", "call UPDATE tokens");
+        List<Point> ofReads = List.copyOf(points);
+        assertThat(RequestTrace.of(points, points, 1).withoutBookkeeping(ofReads).holds())
+                .hasSize(1);
+
+        add("api", "db", "call UPDATE items");
+        RequestTrace trace = RequestTrace.of(points, points, 1).withoutBookkeeping(ofReads);
+
+        assertThat(trace.holds()).map(Point::event).containsExactly("call UPDATE items");
+        assertThat(trace.crashes()).isEmpty();
+    }
+
+    @Test
     void holdingARequestInAProxyTestsNothing() {
         points.add(new Point("proxy", "call POST /items", 1, "app", true));
 
