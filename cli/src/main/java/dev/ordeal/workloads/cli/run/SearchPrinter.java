@@ -35,13 +35,13 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     public void tried(Exploration.Progress progress) {
         if (line.isDue()) {
             line.print(
-                    !progress.firstPass().isEmpty()
-                            ? "%s, first pass: %s"
+                    !progress.stage().isEmpty()
+                            ? "%s, %s"
                                     .formatted(
                                             progress.tries() == 1
                                                     ? "1 try"
                                                     : progress.tries() + " tries",
-                                            progress.firstPass())
+                                            progress.stage())
                             : "%s %s, %s, %s behaviours, the last new one %s s ago"
                                     .formatted(
                                             progress.tries(),

@@ -100,7 +100,7 @@ final class ApplicationPlanner {
     private final Services services;
     private final List<Fault> faults;
     private final SortedSet<Long> timers = new TreeSet<>();
-    private final List<Assignment> assignments = new ArrayList<>(List.of(Other.SURVEY));
+    private final List<Assignment> assignments = new ArrayList<>();
     private Calibration calibration = Calibration.ASSUMED;
     private long failoverNanos;
 
@@ -127,6 +127,12 @@ final class ApplicationPlanner {
                                         Math.floorMod(pair.hashCode(), share.shards())
                                                 == share.shard())
                         : null;
+        // The serial check has a survey of its own, and its races need no other.
+        assignments.add(
+                Optional.ofNullable(serial)
+                        .flatMap(search -> search.assign(0))
+                        .<Assignment>map(OfSerialCheck::new)
+                        .orElse(Other.SURVEY));
     }
 
     /// The longest that clients had to wait for one; 0 if none was seen.
@@ -243,6 +249,10 @@ final class ApplicationPlanner {
                 if (serial.isUrgent()) {
                     break;
                 }
+            }
+            if (!assignments.contains(Other.SURVEY)) {
+                assignments.add(Other.SURVEY);
+                break;
             }
             if (passes == null) {
                 assignments.add(

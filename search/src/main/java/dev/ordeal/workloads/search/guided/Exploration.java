@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// `ordeal explore` as a library: runs [GuidedPlans] in a [Search], writes the [Journal], and triages violations. It prints nothing.
 public final class Exploration {
@@ -60,9 +61,9 @@ public final class Exploration {
 
     /// The state of a search, with the real time since a try showed a new behaviour.
     ///
-    /// @param firstPass how far it is, in words; empty if the search has none
+    /// @param stage how far its serial check or its first pass is, in words; empty if it has neither
     public record Progress(
-            int tries, Duration virtualTime, int behaviours, Duration sinceNew, String firstPass) {}
+            int tries, Duration virtualTime, int behaviours, Duration sinceNew, String stage) {}
 
     private final Space space;
     private final Journal journal;
@@ -372,6 +373,11 @@ public final class Exploration {
         journal.append(line);
         learn(line);
         plans.passes().ifPresent(firstPass::start);
+        if (index == 0) {
+            Stream.ofNullable(bounds().serial())
+                    .flatMap(serial -> serial.gapsInWords().stream())
+                    .forEach(listener::note);
+        }
         page.count(result.tested());
         if (page.isDue() || !discoveries.isEmpty()) {
             writePage(false);
@@ -385,7 +391,7 @@ public final class Exploration {
                         Duration.ofNanos(counts.virtualNanos()),
                         plans.behaviours().size(),
                         Duration.ofNanos(System.nanoTime() - lastNewNanos),
-                        bounds().progressOfFirstPass().orElse("")));
+                        bounds().stage()));
     }
 
     private void noteEpisodes(int index, Observation seen) {

@@ -84,6 +84,13 @@ public record SearchBounds(
                 .filter(text -> !cells.isEmpty());
     }
 
+    /// The races of the serial check come before the first pass.
+    String stage() {
+        return progressOfFirstPass()
+                .map(progress -> "first pass: " + progress)
+                .orElse(serial == null ? "" : "serial check: " + serial.counts());
+    }
+
     private List<String> ofCombinations() {
         List<String> sentences = new ArrayList<>();
         progressOfFirstPass().ifPresent(progress -> sentences.add("First pass: " + progress));

@@ -9,9 +9,11 @@ import dev.ordeal.workloads.plan.FreshKeys;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /// Makes the requests of serial episodes, on the common key. The same copy of an operation always has the same drawn values.
@@ -131,6 +133,11 @@ final class RequestSupply {
                                         SerialKeys.COMMON_KEY,
                                         null)))
                 .toList();
+    }
+
+    /// Lets searches with different seeds, such as those of several nights, begin at different places of a list that none can finish.
+    void rotate(List<?> work) {
+        Collections.rotate(work, new SplittableRandom(seed).nextInt());
     }
 
     /// The pause between the requests of an episode and its reads.

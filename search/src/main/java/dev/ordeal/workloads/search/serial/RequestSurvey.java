@@ -126,6 +126,7 @@ final class RequestSurvey {
             withItself(request)
                     .forEach(pairing -> races.add(holds(pairing, false, request, request)));
         }
+        int withItself = races.size();
         for (int i = 0; i < paired.size(); i++) {
             for (Request b : paired.subList(i + 1, paired.size())) {
                 Request a = paired.get(i);
@@ -149,6 +150,7 @@ final class RequestSurvey {
                 }
             }
         }
+        supply.rotate(races.subList(withItself, races.size()));
         races.removeIf(List::isEmpty);
         return races;
     }
@@ -222,6 +224,7 @@ final class RequestSurvey {
             }
         });
         retries.removeIf(List::isEmpty);
+        supply.rotate(retries);
         return retries;
     }
 

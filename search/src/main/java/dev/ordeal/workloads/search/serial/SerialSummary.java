@@ -59,21 +59,8 @@ public record SerialSummary(
                                 && notCompared.isEmpty()
                                 && notReached.isEmpty()
                         ? "Serial check: no operation changes anything, so nothing was compared"
-                        : "Serial check of races and retries: %s passed, %s violated, %s not compared, %s not reached"
-                                .formatted(
-                                        passed.size(),
-                                        violated.size(),
-                                        notCompared.size(),
-                                        notReached.size()));
-        Map<String, List<String>> byReason =
-                notCompared.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        Gap::why,
-                                        LinkedHashMap::new,
-                                        Collectors.mapping(Gap::name, Collectors.toList())));
-        byReason.forEach(
-                (why, names) -> sentences.add("Not compared: %s: %s".formatted(some(names), why)));
+                        : "Serial check of races and retries: " + counts());
+        sentences.addAll(gapsInWords());
         if (!notReached.isEmpty()) {
             sentences.add("Not reached before the search ended: " + some(notReached));
         }
@@ -84,6 +71,25 @@ public record SerialSummary(
         }
         notes.forEach(note -> sentences.add("Note: " + note));
         return sentences;
+    }
+
+    public String counts() {
+        return "%s passed, %s violated, %s not compared, %s not reached"
+                .formatted(passed.size(), violated.size(), notCompared.size(), notReached.size());
+    }
+
+    /// One sentence for each reason why pairs were not compared.
+    public List<String> gapsInWords() {
+        Map<String, List<String>> byReason =
+                notCompared.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Gap::why,
+                                        LinkedHashMap::new,
+                                        Collectors.mapping(Gap::name, Collectors.toList())));
+        return byReason.entrySet().stream()
+                .map(gap -> "Not compared: %s: %s".formatted(some(gap.getValue()), gap.getKey()))
+                .toList();
     }
 
     private static String some(List<String> names) {
