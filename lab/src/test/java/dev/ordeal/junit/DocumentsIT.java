@@ -250,6 +250,18 @@ final class DocumentsIT {
     }
 
     @Test
+    @Tag("docker")
+    @Tag("nightly")
+    @Timeout(900)
+    void wordPressGivesTwoPostsOneAddress() throws Exception {
+        needsVirtualTime();
+        List<Block> blocks = example("WordPress");
+        String base = System.getenv().getOrDefault("ORDEAL_BASE_IMAGE", "debian:bookworm-slim");
+        Files.writeString(shell.directory().resolve("wordpress/.env"), "BASE_IMAGE=" + base);
+        carryOut(blocks);
+    }
+
+    @Test
     @Tag("nightly")
     void theShopSellsAndChargesTwice() throws Exception {
         needs("node");
