@@ -37,9 +37,14 @@ final class PassesTest {
     private final Rng rng = Rng.of(1, 1);
 
     private static EventPoint point(String service, String event, Role role, String peer) {
+        return point("buy", service, event, role, peer);
+    }
+
+    private static EventPoint point(
+            String kind, String service, String event, Role role, String peer) {
         return new EventPoint(
                 new Site(service, event),
-                "buy",
+                kind,
                 1,
                 role,
                 event.startsWith("reply"),
@@ -51,6 +56,10 @@ final class PassesTest {
     }
 
     private Passes passes(Share share) throws IOException {
+        return passes(POINTS, share);
+    }
+
+    private Passes passes(List<EventPoint> points, Share share) throws IOException {
         Path file =
                 Files.writeString(
                         directory.resolve("ordeal.yaml"),
@@ -61,6 +70,7 @@ final class PassesTest {
                           web: {start: [sleep, "1"], ports: {client: 8000}}
                         operations:
                           buy: {http: "POST /{key}/{value}"}
+                          export: {http: "POST /exports/{key}"}
                         """);
         Duration second = Duration.ofSeconds(1);
         RunSpec spec =
@@ -81,7 +91,7 @@ final class PassesTest {
                         false);
         Profile profile =
                 new Profile(
-                        POINTS,
+                        points,
                         true,
                         Map.of(),
                         0,
@@ -134,6 +144,23 @@ final class PassesTest {
         assertThat(turns.subList(0, 4))
                 .map(turn -> turn.experiments().getFirst().group())
                 .containsExactlyInAnyOrder(Experiment.Group.values());
+    }
+
+    @Test
+    void aRequestIsPausedAfterItsFirstWriteWhileARivalRuns() throws IOException {
+        List<EventPoint> points =
+                List.of(
+                        point("buy", "web", "call SET lock", Role.WRITE, "db"),
+                        point("export", "web", "call GET options", Role.READ, "db"),
+                        point("export", "web", "call SET lock", Role.WRITE, "db"),
+                        point("export", "web", "call GET page", Role.READ, "db"),
+                        point("export", "web", "call GET picture", Role.READ, "db"));
+
+        assertThat(ids(planFirstPass(passes(points, Share.ALL))))
+                .filteredOn(id -> id.contains("GET") && id.endsWith("pause"))
+                .containsExactlyInAnyOrder(
+                        "web|call GET page in export|pause",
+                        "web|call GET page in export, with buy|pause");
     }
 
     @Test

@@ -27,6 +27,7 @@ final class Ranking {
     private static final int OCCURRENCES = 3;
 
     private static final int NODES_OF_FAILOVERS = 3;
+    private static final int RIVALS_OF_LEASE = 3;
 
     private final Profile profile;
     private final List<String> kinds;
@@ -108,19 +109,45 @@ final class Ranking {
                                             point, column, fault, false, point.operation(), ""),
                                     Rank.SECOND);
                         }
-                        if (column == GridFault.OVERLAP
-                                && point.role().changesData()
-                                && !point.needsNewClient()) {
-                            rivalsOf(point)
-                                    .forEach(kind ->
-                                            ranks.put(
-                                                    new Experiment(
-                                                            point, column, fault, false, kind, ""),
-                                                    rank == Rank.LATER ? rank : Rank.THIRD));
-                        }
+                        secondKinds(point, column)
+                                .forEach(kind ->
+                                        ranks.put(
+                                                new Experiment(
+                                                        point, column, fault, false, kind, ""),
+                                                rank == Rank.LATER || column == GridFault.PAUSE
+                                                        ? rank
+                                                        : Rank.THIRD));
                     });
         }
         return ranks;
+    }
+
+    /// The kinds beside the point's own that get an experiment as the second request.
+    private List<String> secondKinds(EventPoint point, GridFault column) {
+        if (point.needsNewClient()) {
+            return List.of();
+        }
+        if (column == GridFault.OVERLAP && point.role().changesData()) {
+            return rivalsOf(point);
+        }
+        return column == GridFault.PAUSE && followsFirstWrite(point)
+                ? rivalsOf(point).stream().limit(RIVALS_OF_LEASE).toList()
+                : List.of();
+    }
+
+    /// Whether it is the next call of its service after the first write of its request. If that write has taken a lease, a pause here
+    /// lets the lease expire while its holder is at work.
+    private boolean followsFirstWrite(EventPoint point) {
+        return profile.pointsOf(point.operation()).stream()
+                .filter(own ->
+                        own.service().equals(point.service())
+                                && own.site().kind() == Site.Kind.CALL
+                                && !own.isReply())
+                .dropWhile(own -> own.role() != Role.WRITE && own.role() != Role.COMMIT)
+                .skip(1)
+                .findFirst()
+                .filter(point::equals)
+                .isPresent();
     }
 
     /// The other kinds that change something which the operation of this point uses.
@@ -197,6 +224,9 @@ final class Ranking {
 
     private Rank atCall(EventPoint point, GridFault column) {
         Role role = point.role();
+        if (!role.isEffect() && column == GridFault.PAUSE) {
+            return onlyIf(followsFirstWrite(point), Rank.SECOND);
+        }
         if (!role.isEffect()) {
             // Requests only race if one overtakes the other between a read and a write, so a hold
             // at the write stands for most reads.
