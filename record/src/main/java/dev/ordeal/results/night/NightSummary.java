@@ -52,7 +52,7 @@ public final class NightSummary {
     }
 
     private static void violations(Night night, Signatures signatures, List<String> lines) {
-        lines.add("\n| violation | signature | | runs tonight | first seen | issue |");
+        lines.add("\n| violation | bug id | | runs tonight | first seen | issue |");
         lines.add("|---|---|---|---:|---|---|");
         for (Seen seen : night.signatures().stream().limit(MAX_SIGNATURES).toList()) {
             Optional<Sightings> known = signatures.find(seen.id());

@@ -85,7 +85,7 @@ final class Batch<R> implements AutoCloseable {
             } catch (TimeoutException e) {
                 nextNanos = System.nanoTime() + NEXT_NANOS;
                 if (interrupt == null) {
-                    interrupt = Interrupt.stopping(" the judge", this::stop, err);
+                    interrupt = Interrupt.stopping(" the checker", this::stop, err);
                 }
                 say(progress());
             } catch (ExecutionException | InterruptedException e) {

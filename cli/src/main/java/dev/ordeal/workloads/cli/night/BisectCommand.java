@@ -77,8 +77,7 @@ public final class BisectCommand extends OrdealCommand {
     @Option(
             names = "--signature",
             paramLabel = "ID",
-            description =
-                    "Instead of FINDING: the signature of a violation, as ordeal nightly prints it.")
+            description = "Instead of FINDING: a bug id, as ordeal nightly prints it.")
     private @Nullable String id;
 
     @Option(
@@ -144,14 +143,14 @@ public final class BisectCommand extends OrdealCommand {
                 .find(signature)
                 .orElseThrow(() ->
                         new WrongArgument(
-                                "there is no signature %s in %s",
+                                "there is no bug id %s in %s",
                                 signature, results.folder().resolve("signatures.json")));
     }
 
     private Path planOf(Sightings seen) {
         String plan = seen.smallest().plan();
         if (plan == null) {
-            throw new WrongArgument("the signature %s has no plan to repeat", id);
+            throw new WrongArgument("the bug %s has no plan to repeat", id);
         }
         return results.folder().resolve(plan);
     }

@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.workloads.campaign.Shard;
+import dev.ordeal.workloads.cli.terminal.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -80,9 +81,9 @@ final class NightRun {
     private void print(Night.Campaign counts) {
         out.printf(
                 Locale.ROOT,
-                "%s: %,d runs, %,d violated, %,d undecided, %,d failed, %.0f s%n",
+                "%s: %s, %,d violated, %,d undecided, %,d failed, %.0f s%n",
                 counts.name(),
-                counts.runs(),
+                Plural.of(counts.runs(), "run"),
                 counts.violated(),
                 counts.undecided(),
                 counts.failed(),

@@ -8,6 +8,7 @@ import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.campaign.ShardedCampaign;
 import dev.ordeal.workloads.cli.run.SearchMerge;
+import dev.ordeal.workloads.cli.terminal.Plural;
 import dev.ordeal.workloads.search.guided.SearchShard;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
@@ -115,11 +116,11 @@ record NightShard(Night night, SortedMap<String, JsonNode> searches) {
     static String line(Night.Seen seen) {
         return String.format(
                 Locale.ROOT,
-                "%-5s %s  %s (%,d runs tonight)%s",
+                "%-5s %s  %s (%s tonight)%s",
                 seen.state(),
                 seen.id(),
                 seen.title(),
-                seen.runs(),
+                Plural.of(seen.runs(), "run"),
                 seen.issue().isEmpty() ? "" : ", " + seen.issue());
     }
 }

@@ -19,6 +19,7 @@ import dev.ordeal.workloads.cli.run.MergedShards;
 import dev.ordeal.workloads.cli.terminal.JobSummary;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
+import dev.ordeal.workloads.cli.terminal.Plural;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.ShardOption;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
@@ -204,8 +205,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
                         day);
         String name = begun.night().night();
         long done = begun.done().values().stream().mapToLong(Long::longValue).sum();
-        String goesOn =
-                String.format(Locale.ROOT, " was interrupted, and resumes after %,d runs", done);
+        String goesOn = " was interrupted, and resumes after " + Plural.of(done, "run");
         out().println("night " + name + (begun.done().isEmpty() ? "" : goesOn));
         NightRun run = new NightRun(suite, results.folder(), out(), begun, shard.orWhole());
         List<String> notes = judged.differences().stream().map(Object::toString).toList();

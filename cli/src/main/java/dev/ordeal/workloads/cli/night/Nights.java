@@ -8,6 +8,7 @@ import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.cli.night.Campaign.Kind;
+import dev.ordeal.workloads.cli.terminal.Plural;
 import dev.ordeal.workloads.search.Tally;
 import dev.ordeal.workloads.search.Tally.Conclusion;
 import dev.ordeal.workloads.session.ExitCode;
@@ -205,11 +206,9 @@ record Nights(Path results) {
         }
         long runs = night.campaigns().stream().mapToLong(Campaign::runs).sum();
         String all = "violations: " + String.join(", ", violations);
-        return String.format(
-                        Locale.ROOT,
-                        "%s in %,d runs",
-                        violations.isEmpty() ? "no violation" : all,
-                        runs)
+        return (violations.isEmpty() ? "no violation" : all)
+                + " in "
+                + Plural.of(runs, "run")
                 + switch (exitCode) {
                     case UNDECIDED -> "; too little was tested";
                     case FAILED -> "; the environment of a campaign is broken";

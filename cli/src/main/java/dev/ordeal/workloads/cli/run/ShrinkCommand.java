@@ -6,6 +6,7 @@ import dev.ordeal.workloads.cli.terminal.Choices;
 import dev.ordeal.workloads.cli.terminal.Interrupt;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
+import dev.ordeal.workloads.cli.terminal.Plural;
 import dev.ordeal.workloads.cli.terminal.ProgressLine;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.RunPath;
@@ -231,13 +232,12 @@ public final class ShrinkCommand extends OrdealCommand {
     }
 
     private static String inWords(int runs, Scenario smallest) {
-        return String.format(
-                Locale.ROOT,
-                "%,d runs: %s strikes, %,d operations, %s nodes",
-                runs,
-                smallest.strikes().size(),
-                smallest.plan().operationCount(),
-                smallest.spec().nodes());
+        return "%s: %s, %s, %s"
+                .formatted(
+                        Plural.of(runs, "run"),
+                        Plural.of(smallest.strikes().size(), "strike"),
+                        Plural.of(smallest.plan().operationCount(), "operation"),
+                        Plural.of(smallest.spec().nodes(), "node"));
     }
 
     /// Tests the cause in the time that is left, repeats the smallest run to record it, and returns the exit code.
@@ -265,7 +265,7 @@ public final class ShrinkCommand extends OrdealCommand {
         boolean isCalm = scenario.conditions().equals(Simulation.calm(scenario.spec()));
         RunPlan before = first.plan();
         String how = shrunk.end().inWords();
-        out().printf(Locale.ROOT, "%s in %,d runs: ", how, shrunk.runs());
+        out().printf("%s in %s: ", how, Plural.of(shrunk.runs(), "run"));
         out().printf("strikes %s → %s, ", first.strikes().size(), shrunk.strikes());
         out().printf(
                         Locale.ROOT,

@@ -4,7 +4,7 @@
     sample, sampleBar, outcomeBar, kindOf, badge, table, pictures, setView, strikeWords, strikeTip,
   } = page;
   const cases = data.map((i) => run.findings[i]);
-  if (!cases.some((f) => f.state === "violated")) body.parentElement.querySelector("h2").textContent = "How far the judge got";
+  if (!cases.some((f) => f.state === "violated")) body.parentElement.querySelector("h2").textContent = "How far the checker got";
   for (const finding of cases) {
     if (!finding.evidence.length) {
       body.append(el("div", { class: "case" }, el("h3", {}, badge(finding.state), finding.check), el("p", { class: "sentence" }, finding.sentence)));
