@@ -346,6 +346,26 @@ final class DocumentsIT {
                                 .allMatch(line -> line.matches(".*@[0-9a-f]{40} # v[0-9.]+")));
     }
 
+    /// [#wordPressGivesTwoPostsOneAddress] runs that example.
+    @Test
+    @Tag("landing")
+    void theReadmeShowsTheExampleOfWordPress() throws IOException {
+        String readme = Files.readString(DOCS.resolveSibling("README.md"));
+        List<Block> shown = section(readme, "A real bug of WordPress");
+        List<Block> example =
+                section(Files.readString(DOCS.resolveSibling("examples/README.md")), "WordPress");
+
+        assertThat(Files.readAllLines(DOCS.resolveSibling("examples/wordpress/ordeal.yaml")))
+                .containsAll(shown.getFirst().text.lines().toList());
+        assertThat(readme)
+                .contains(
+                        example.getFirst()
+                                .text
+                                .replaceAll("^cd .*\n| +#.*", "")
+                                .replace("ordeal.yaml", "examples/wordpress/ordeal.yaml"));
+        assertShows(shown.getLast().text, example.getLast().text);
+    }
+
     /// The guide's commands take too long to run here. `TicketsIT` runs the example.
     @Test
     @Tag("landing")
