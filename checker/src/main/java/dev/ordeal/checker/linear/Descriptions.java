@@ -29,6 +29,13 @@ public final class Descriptions {
         return count + " " + what + (count == 1 ? "" : "s");
     }
 
+    /// "a, b, and 3 more".
+    public static String firstOf(List<String> items, int most, String separator) {
+        int more = items.size() - most;
+        return items.stream().limit(most).collect(Collectors.joining(separator))
+                + (more > 0 ? separator + "and " + more + " more" : "");
+    }
+
     /// "process 4's read of k1=3 at n1", for sentences whose operations are listed with their times.
     public static String operation(History history, int i) {
         Operation operation = history.operation(i);

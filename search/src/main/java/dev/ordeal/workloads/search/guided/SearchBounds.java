@@ -102,7 +102,8 @@ public record SearchBounds(
                         .distinct()
                         .toList();
         if (!unreached.isEmpty()) {
-            sentences.add("No episode reached: " + firstOf(unreached, MAX_UNREACHED, "; "));
+            sentences.add(
+                    "No episode reached: " + Descriptions.firstOf(unreached, MAX_UNREACHED, "; "));
         }
         if (!grid.isEmpty()) {
             sentences.add(
@@ -131,12 +132,6 @@ public record SearchBounds(
         return sentences;
     }
 
-    private static String firstOf(List<String> items, int most, String separator) {
-        int more = items.size() - most;
-        return items.stream().limit(most).collect(Collectors.joining(separator))
-                + (more > 0 ? separator + "and " + more + " more" : "");
-    }
-
     public List<String> sentences() {
         List<String> sentences = new ArrayList<>(serial == null ? List.of() : serial.sentences());
         sentences.addAll(ofCombinations());
@@ -160,7 +155,8 @@ public record SearchBounds(
                                                 : " in " + timer.service()))
                         .toList();
         if (!unfired.isEmpty()) {
-            sentences.add("Timers that never fired: " + firstOf(unfired, MAX_TIMERS, ", "));
+            sentences.add(
+                    "Timers that never fired: " + Descriptions.firstOf(unfired, MAX_TIMERS, ", "));
         }
         if (!faultsOff.isEmpty()) {
             sentences.add("Faults that were off: " + String.join(", ", faultsOff));

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.search.serial;
 
+import dev.ordeal.checker.linear.Descriptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,9 +94,6 @@ public record SerialSummary(
     }
 
     private static String some(List<String> names) {
-        int more = names.size() - MAX_NAMES;
-        return names.stream()
-                .limit(MAX_NAMES)
-                .collect(Collectors.joining(", ", "", more > 0 ? ", and " + more + " more" : ""));
+        return Descriptions.firstOf(names, MAX_NAMES, ", ");
     }
 }
