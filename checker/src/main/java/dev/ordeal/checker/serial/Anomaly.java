@@ -2,9 +2,14 @@ package dev.ordeal.checker.serial;
 
 import static dev.ordeal.checker.serial.SerialCheck.ANSWERS;
 
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.checker.Judgement;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// A result of a pair that no serial order has. It is identified by its pair and its field.
 ///
@@ -27,6 +32,10 @@ public record Anomaly(
         List<String> headings,
         List<Row> rows)
         implements Serializable {
+    /// A verdict that was read from its file has the anomalies as maps.
+    private static final ObjectMapper JSON =
+            JsonMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS).build();
+
     /// The most serious first.
     public enum Kind {
         LOST_UPDATE,
@@ -42,6 +51,16 @@ public record Anomaly(
 
     /// A field, with a cell for each heading.
     public record Row(String field, List<String> cells) implements Serializable {}
+
+    /// Those that violate the check.
+    public static List<Anomaly> allIn(Judgement judgement) {
+        return judgement.violated().stream()
+                .filter(finding -> finding.check().equals(SerialCheck.NAME))
+                .flatMap(finding ->
+                        Stream.ofNullable(finding.details().figures().get(SerialCheck.ANOMALIES)))
+                .flatMap(anomalies -> Stream.of(JSON.convertValue(anomalies, Anomaly[].class)))
+                .toList();
+    }
 
     /// Part of the id of a bug, so the wording must not change.
     public String symptom() {

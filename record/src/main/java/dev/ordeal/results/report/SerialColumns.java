@@ -1,11 +1,7 @@
 package dev.ordeal.results.report;
 
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.serial.Anomaly;
-import dev.ordeal.checker.serial.SerialCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,21 +18,8 @@ record SerialColumns(String caption, List<String> heads, List<List<String>> rows
     private static final int MAX_ROWS = 40;
     private static final int MAX_TEXT_CELL = 48;
 
-    /// A verdict that was read from its file has the anomalies as maps.
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS).build();
-
     static List<SerialColumns> allOf(Judgement judgement) {
-        return anomalies(judgement).stream().map(SerialColumns::of).toList();
-    }
-
-    static List<Anomaly> anomalies(Judgement judgement) {
-        return judgement.violated().stream()
-                .filter(finding -> finding.check().equals(SerialCheck.NAME))
-                .flatMap(finding ->
-                        Stream.ofNullable(finding.details().figures().get(SerialCheck.ANOMALIES)))
-                .flatMap(anomalies -> Stream.of(JSON.convertValue(anomalies, Anomaly[].class)))
-                .toList();
+        return Anomaly.allIn(judgement).stream().map(SerialColumns::of).toList();
     }
 
     static Optional<?> page(ReportedRun run) {

@@ -22,7 +22,7 @@ record SerialEpisode(
         if (!judgement.violated().getFirst().check().equals(SerialCheck.NAME)) {
             return Optional.empty();
         }
-        return SerialColumns.anomalies(judgement).stream()
+        return Anomaly.allIn(judgement).stream()
                 .limit(1)
                 .filter(anomaly -> anomaly.operations().size() >= 2)
                 .flatMap(anomaly -> of(run, anomaly).stream())

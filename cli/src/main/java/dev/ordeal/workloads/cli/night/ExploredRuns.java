@@ -129,7 +129,9 @@ record ExploredRuns(
         }
         summary.results().forEach((result, tries) -> turn.count(result, tries));
         // Triage may have taken the time of a search with findings.
-        (summary.count(ExitCode.VIOLATED) > 0 ? summary.whyIncomplete() : summary.whyUndecided())
+        (summary.count(ExitCode.VIOLATED) > 0
+                        ? summary.whyIncomplete().or(summary::whySerialIsUndecided)
+                        : summary.whyUndecided())
                 .ifPresent(why -> turn.doubt(typed + ": " + why));
     }
 }

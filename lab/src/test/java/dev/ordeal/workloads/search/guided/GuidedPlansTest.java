@@ -3,6 +3,7 @@ package dev.ordeal.workloads.search.guided;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Systems;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -178,6 +180,33 @@ final class GuidedPlansTest {
                 null,
                 null,
                 interrupted);
+    }
+
+    @Test
+    void theMostSeriousFindingsComeFirstAlsoInTheFileOfAShard() {
+        List<Discovery> found =
+                Stream.of(Anomaly.Kind.WRONG_STATE, Anomaly.Kind.LOST_UPDATE, null)
+                        .map(kind -> new Discovery(1, "", "", "", 0, false, null, kind))
+                        .toList();
+        Reach reach = summary(1, "", true, /* interrupted= */ false).reach();
+        SearchSummary summary =
+                new SearchSummary(
+                        Map.of(),
+                        1,
+                        List.of(1),
+                        reach,
+                        List.of(),
+                        found,
+                        List.of(),
+                        null,
+                        null,
+                        false);
+
+        assertThat(
+                        ShardFile.of("explore", new Shard(1, 2), "", summary)
+                                .results(SearchSummary.class)
+                                .discoveries())
+                .isEqualTo(found.reversed());
     }
 
     @Test

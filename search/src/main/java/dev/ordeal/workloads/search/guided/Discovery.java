@@ -1,8 +1,10 @@
 package dev.ordeal.workloads.search.guided;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.serial.Anomaly;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Services;
@@ -18,6 +20,7 @@ import dev.ordeal.workloads.triage.Triaged;
 import dev.ordeal.workloads.triage.Violation;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// @param cpuSeconds what the command had used on this machine when the try was judged
 /// @param hasPowerFailure whether the shrunk plan has one
 /// @param signature null in the files of earlier releases
+/// @param anomaly null unless the serial check has found it
 public record Discovery(
         int index,
         String cause,
@@ -37,7 +41,13 @@ public record Discovery(
         String run,
         long cpuSeconds,
         boolean hasPowerFailure,
-        @Nullable Signature signature) {
+        @Nullable Signature signature,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Anomaly.@Nullable Kind anomaly) {
+    /// What the user's own checks and crashes show comes first, and then lost updates and duplicates.
+    static final Comparator<Discovery> MOST_SERIOUS_FIRST =
+            Comparator.comparing(
+                    Discovery::anomaly, Comparator.nullsFirst(Comparator.naturalOrder()));
+
     static Discovery of(int index, Triaged found, long cpuSeconds) {
         Violation violation = found.violation();
         return new Discovery(
@@ -51,7 +61,12 @@ public record Discovery(
                 found instanceof Confirmed confirmed ? confirmed.directory().path().toString() : "",
                 cpuSeconds,
                 violation.plan().plan().needs(Control.POWER),
-                found.signature());
+                found.signature(),
+                Anomaly.allIn(violation.judgement()).stream()
+                        .filter(anomaly -> anomaly.symptom().equals(violation.bug().symptom()))
+                        .map(Anomaly::kind)
+                        .findFirst()
+                        .orElse(null));
     }
 
     /// The named services that lost power in the recorded run.
@@ -90,7 +105,8 @@ public record Discovery(
                         run,
                         cpuSeconds,
                         hasPowerFailure,
-                        recordedBug(results, system).map(BugId::toSignature).orElse(null));
+                        recordedBug(results, system).map(BugId::toSignature).orElse(null),
+                        anomaly);
     }
 
     private Optional<BugId> recordedBug(Path results, String system) {
@@ -113,7 +129,8 @@ public record Discovery(
                 directory.toString(),
                 cpuSeconds,
                 hasPowerFailure,
-                signature);
+                signature,
+                anomaly);
     }
 
     /// The same for all findings of one bug.

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.search.Tally;
 import dev.ordeal.workloads.search.Tally.Conclusion;
+import dev.ordeal.workloads.search.serial.SerialSummary;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param virtualNanos without idle seconds
 /// @param curve the number of behaviours after each twentieth of the tries
 /// @param doubts why tries got no verdict
-/// @param discoveries the bugs that are new
+/// @param discoveries the bugs that are new, the most serious first
 /// @param known the known bugs that showed, which do not make the search violated
 /// @param bounds null in the files of earlier releases
 /// @param syscalls of the programs in the tries that reached their end, without triage; null in the files of earlier releases
@@ -37,6 +38,10 @@ public record SearchSummary(
         @Nullable SearchBounds bounds,
         SyscallCounter.@Nullable Counts syscalls,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean interrupted) {
+
+    public SearchSummary {
+        discoveries = discoveries.stream().sorted(Discovery.MOST_SERIOUS_FIRST).toList();
+    }
 
     /// Fewer than five verdicts are no search. Some tries are always too harsh to get one.
     private static final Tally.Thresholds NEEDED =
@@ -151,11 +156,16 @@ public record SearchSummary(
                                 .orElse("give it a longer --budget"));
     }
 
+    public Optional<String> whySerialIsUndecided() {
+        return Optional.ofNullable(bounds)
+                .map(SearchBounds::serial)
+                .map(SerialSummary::whyUndecided)
+                .filter(why -> !why.isEmpty());
+    }
+
     private Optional<String> whatWasNotExercised() {
-        if (bounds != null
-                && bounds.serial() != null
-                && !bounds.serial().whyUndecided().isEmpty()) {
-            return Optional.of(bounds.serial().whyUndecided());
+        if (whySerialIsUndecided().isPresent()) {
+            return whySerialIsUndecided();
         }
         if (!reach.faults().isEmpty() && !reach.faults().containsValue(true)) {
             return Optional.of("no fault took effect");
