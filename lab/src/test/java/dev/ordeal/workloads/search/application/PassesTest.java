@@ -164,6 +164,18 @@ final class PassesTest {
     }
 
     @Test
+    void theCostOfATryIncludesItsStart() throws IOException {
+        Passes passes = passes(Share.ALL);
+        long whole = passes.remainingCost();
+        Turn overlaps = planFirstPass(passes).getFirst();
+
+        passes.learn(overlaps, reaching(overlaps.experiments().size()), true, false);
+
+        assertThat(passes.spentCost()).isEqualTo(100_000 + 3_000L * overlaps.experiments().size());
+        assertThat(passes.remainingCost()).isLessThan(whole);
+    }
+
+    @Test
     void episodesThatDidNotBeginOrGotNoVerdictArePlannedAgain() throws IOException {
         Passes passes = passes(Share.ALL);
         List<Turn> turns = planFirstPass(passes);

@@ -43,14 +43,13 @@ public final class Passes {
     /// @param tries the episodes that reached their event, in tries with a verdict
     /// @param violations how many of those tries were violated, by this or another of their episodes
     /// @param isUnreached whether it has left the first pass without such an episode
-    /// @param cost an estimate, in system calls
+
     public record Status(
             Experiment experiment,
             boolean isOfFirstPass,
             int tries,
             int violations,
-            boolean isUnreached,
-            long cost) {}
+            boolean isUnreached) {}
 
     private static final class Counts {
         final Rank rank;
@@ -76,6 +75,8 @@ public final class Passes {
     /// The one that has waited longest for a try comes first.
     private final List<Group> groups =
             new ArrayList<>(List.of(Group.OVERLAPS, Group.RESTARTS, Group.DELAYS, Group.POWER));
+
+    private long spentCost;
 
     public Passes(
             Profile profile,
@@ -268,6 +269,7 @@ public final class Passes {
     ///
     /// @param hasVerdict whether the try is valid or violated
     public void learn(Turn turn, EpisodeResults results, boolean hasVerdict, boolean isViolated) {
+        spentCost += profile.costs().ofStart() + cost(turn.experiments.subList(0, results.begun()));
         if (!results.earlyEnd().isEmpty()) {
             Experiment last = turn.experiments.get(results.begun() - 1);
             if (last.column().restarts()) {
@@ -286,6 +288,21 @@ public final class Passes {
         }
     }
 
+    /// What the tries with episodes have cost so far, with their starts. It is an estimate, in system calls.
+    public long spentCost() {
+        return spentCost;
+    }
+
+    /// The same for the rest of the first pass, in which each group needs a start of its own.
+    public long remainingCost() {
+        List<Experiment> open =
+                all.keySet().stream()
+                        .filter(experiment -> isOpen(experiment, counts(experiment)))
+                        .toList();
+        return cost(open)
+                + open.stream().map(this::group).distinct().count() * profile.costs().ofStart();
+    }
+
     public List<Status> statuses() {
         List<Status> statuses = new ArrayList<>();
         all.forEach((experiment, counts) ->
@@ -295,8 +312,7 @@ public final class Passes {
                                 counts.rank != Rank.LATER && earlier(experiment) == 0,
                                 counts.finished,
                                 counts.violated,
-                                counts.finished == 0 && counts.missed >= MAX_MISSES,
-                                cost(experiment))));
+                                counts.finished == 0 && counts.missed >= MAX_MISSES)));
         return statuses;
     }
 
