@@ -161,6 +161,7 @@ final class ExploreIT {
         explore(0, "--tries 8 --shard 1/2");
         ordeal(2, "merge");
         explore(0, "--tries 8 --shard 2/2");
+        out.getBuffer().setLength(0);
         ordeal(0, "merge");
 
         assertThat(out.toString())
