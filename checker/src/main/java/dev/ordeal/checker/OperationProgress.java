@@ -76,7 +76,7 @@ final class OperationProgress {
         KeyProbe.allIn(history).forEach(this::judge);
         return Finding.of(
                         NAME,
-                        withLikelyCause(),
+                        withVanishedConnection(),
                         open.stream().limit(SHOWN).toList(),
                         "each kind of operation was answered after healing",
                         List.of(),
@@ -194,8 +194,8 @@ final class OperationProgress {
                                         slowest.getValue(), Descriptions.length(slowest.getKey())));
     }
 
-    /// The violations, of which the first names the usual cause if a connection has vanished without a reset.
-    private List<Evidence> withLikelyCause() {
+    /// The violations, of which the first says so if a connection has vanished without a reset.
+    private List<Evidence> withVanishedConnection() {
         Optional<String> fault =
                 history.nemesis(NemesisEvent.FaultInjected.class)
                         .map(NemesisEvent.FaultInjected::fault)
@@ -218,8 +218,7 @@ final class OperationProgress {
     }
 
     private static String vanishedClient(String fault) {
-        return "A connection vanished without a reset. If it was in a transaction, the database still holds its locks: set"
-                + " idle_in_transaction_session_timeout in PostgreSQL, idle_transaction_timeout in MariaDB, or wait_timeout in MySQL."
-                + " If you accept this, write  tolerates: {\"%s\": false}".formatted(fault);
+        return "A connection had vanished without a reset. If you accept what follows from that, write  tolerates: {\"%s\": false}"
+                .formatted(fault);
     }
 }

@@ -101,7 +101,7 @@ final class ApplicationChecksTest {
 
     @ParameterizedTest
     @CsvSource({"power, silent:web, true", "tcp, forget, true", "power, one, false"})
-    void aKeyThatStaysUnansweredIsAViolation(String kind, String variant, boolean namesLocks) {
+    void aKeyThatStaysUnansweredIsAViolation(String kind, String variant, boolean hasVanished) {
         ok("order", "k1");
         NemesisEvent.FaultRef fault = new NemesisEvent.FaultRef(1, kind, kind, variant, "");
         log.nemesis(
@@ -116,8 +116,7 @@ final class ApplicationChecksTest {
                 .startsWith(
                         "\"order of k1\" did not succeed after healing, in 9 attempts: timeout (after waiting 11 min)");
         assertThat(violated.evidence().getFirst().operations()).containsExactly(1);
-        assertThat(violated.sentence().contains("idle_in_transaction_session_timeout"))
-                .isEqualTo(namesLocks);
+        assertThat(violated.sentence().contains("vanished without a reset")).isEqualTo(hasVanished);
     }
 
     @ParameterizedTest

@@ -19,12 +19,19 @@ final class BriefText {
     private static final Pattern CLAUSE =
             Pattern.compile(
                     "(?i) (?=(from|where|set|values|on conflict|on duplicate|order by|returning|for (no key )?(update|share))\\b)");
+    private static final Pattern LOCATION =
+            Pattern.compile("^(201[^\\[]*)\\[Location: [^]]*] (?=[{])");
     private static final int MIN_CLAUSE = 40;
 
     private BriefText() {}
 
     static String of(String text, int max) {
         return cut(UUID_MIDDLE.matcher(text).replaceAll("…"), max);
+    }
+
+    /// The address of a new object would leave no room for the object.
+    static String ofResponse(String text, int max) {
+        return of(text.length() > max ? LOCATION.matcher(text).replaceFirst("$1") : text, max);
     }
 
     static String ofSql(String statement, int max) {

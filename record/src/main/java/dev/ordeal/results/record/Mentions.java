@@ -26,12 +26,23 @@ public final class Mentions {
         return values(operation).anyMatch(text::equals);
     }
 
+    /// Whether an operation sent a value of some length that a reader got.
+    public static boolean hasSentResultOf(Operation operation, Operation reader) {
+        return scalars(operation.argument())
+                .filter(value -> value.length() >= ID_LENGTH / 2)
+                .anyMatch(value -> results(reader).anyMatch(value::equals));
+    }
+
     private static Stream<String> values(Operation operation) {
+        return Stream.concat(scalars(operation.argument()), results(operation));
+    }
+
+    private static Stream<String> results(Operation operation) {
         Object result =
                 operation.result() instanceof Result.Value(Object value) && !(value instanceof List)
                         ? value
                         : null;
-        return Stream.concat(scalars(operation.argument()), scalars(result));
+        return scalars(result);
     }
 
     private static boolean isId(String value) {

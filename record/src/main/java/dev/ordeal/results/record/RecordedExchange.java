@@ -127,6 +127,6 @@ public record RecordedExchange(
     }
 
     public String briefResponse(int max) {
-        return response == null ? "no response" : BriefText.of(response, max);
+        return response == null ? "no response" : BriefText.ofResponse(response, max);
     }
 }

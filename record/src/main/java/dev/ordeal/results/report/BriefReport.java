@@ -61,13 +61,17 @@ final class BriefReport {
                         .skip(1)
                         .limit(MAX_OTHER_KINDS)
                         .map(Evidence::sentence);
-        Stream<String> ofOthers =
-                violated.stream()
-                        .skip(1)
-                        .map(finding -> finding.check() + ": " + finding.verdict().sentence());
+        Stream<String> ofOthers = violated.stream().skip(1).map(BriefReport::withCheck);
         return Stream.concat(ofFirst, ofOthers)
                 .reduce((one, other) -> one + "; " + other)
                 .map("Also violated: "::concat);
+    }
+
+    private static String withCheck(Finding finding) {
+        String sentence = finding.verdict().sentence();
+        return sentence.startsWith(finding.check() + ": ")
+                ? sentence
+                : finding.check() + ": " + sentence;
     }
 
     /// A note may qualify the verdict, so none is dropped: the last line has all that remain.

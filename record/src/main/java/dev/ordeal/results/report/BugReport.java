@@ -71,7 +71,7 @@ final class BugReport {
                                         : rows.expected() + " in the check " + check + "."));
         paragraphs.add("**Seen:** " + text(card.sentence()));
         RowTable table = card.table();
-        if (table != null && run.serialEpisode().isEmpty()) {
+        if (table != null) {
             paragraphs.add(
                     Markdown.table(
                             masked(table.columns()),

@@ -4,10 +4,13 @@ import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.trace.Span;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -15,6 +18,8 @@ import java.util.stream.Stream;
 final class CallWeights {
     /// Of the reads before a key call, so many of its table are shown.
     private static final int READS_PER_KEY = 2;
+
+    private static final int WRITES_PER_COMMIT = 3;
 
     /// From the most important to the least.
     enum Weight {
@@ -26,7 +31,7 @@ final class CallWeights {
         FRAME,
         WRITE,
         READ,
-        /// The commands of a job queue, and requests that a proxy passes on.
+        /// The commands of a job queue, repeated reads, and requests that a proxy passes on.
         BOOKKEEPING
     }
 
@@ -34,6 +39,7 @@ final class CallWeights {
     private final Damage damage;
     private final List<ServiceCall> marked;
     private final Map<ServiceCall, Weight> weights = new LinkedHashMap<>();
+    private final Set<ServiceCall> uncommitted = new HashSet<>();
 
     /// @param marked the ends of the window, and the calls that were held back
     CallWeights(ReportedRun run, Damage damage, List<RequestLane> lanes, List<ServiceCall> marked) {
@@ -41,15 +47,36 @@ final class CallWeights {
         this.damage = damage;
         this.marked = marked;
         for (RequestLane lane : lanes) {
-            lane.calls().forEach(call -> weights.put(call, weight(call, lane)));
+            Set<ServiceCall> informative =
+                    new HashSet<>(ServiceCalls.withoutRepeatedReads(lane.calls()));
+            informative.addAll(marked);
+            for (ServiceCall call : lane.calls()) {
+                weights.put(
+                        call,
+                        informative.contains(call) || lane.name().isEmpty()
+                                ? weight(call, lane)
+                                : Weight.BOOKKEEPING);
+            }
         }
         if (lanes.size() > 1 && damage.rows().isEmpty()) {
             lanes.forEach(this::promoteRace);
+        }
+        if (run.isRace() && lanes.size() == 2) {
+            lanes.forEach(this::promoteUpdates);
+            lanes.forEach(this::demoteDoubtful);
+            lanes.forEach(this::demoteCommits);
         }
     }
 
     Weight of(ServiceCall call) {
         return weights.getOrDefault(call, Weight.WRITE);
+    }
+
+    /// The key calls, and the writes for which a commit among them stands.
+    List<ServiceCall> keyCalls() {
+        return weights.keySet().stream()
+                .filter(call -> of(call) == Weight.KEY || uncommitted.contains(call))
+                .toList();
     }
 
     int size() {
@@ -59,31 +86,112 @@ final class CallWeights {
     /// Without rows, no values tell which calls matter. Then each request shows its counterpart of the marked calls, and what it had read
     /// before that: from the same table if it can, and else last.
     private void promoteRace(RequestLane lane) {
-        List<ServiceCall> calls = lane.calls();
         for (ServiceCall mark : marked) {
-            ServiceCall key =
-                    Stream.of(
-                                    calls.stream().filter(mark::equals),
-                                    calls.stream()
-                                            .filter(call -> call.request().equals(mark.request())),
-                                    calls.stream().filter(call -> call.name().equals(mark.name())))
-                            .flatMap(fitting -> fitting)
-                            .findFirst()
-                            .orElse(null);
+            if (mark.is(RecordedExchange::endsTransaction)) {
+                promoteTransaction(mark, lane);
+                continue;
+            }
+            ServiceCall key = counterpart(mark, lane).orElse(null);
             if (key == null) {
                 continue;
             }
             promote(key, key.is(RecordedExchange::isWrite) ? Weight.KEY : Weight.TOUCH);
-            List<ServiceCall> reads =
-                    calls.subList(0, calls.indexOf(key)).reversed().stream()
-                            .filter(call -> call.is(RecordedExchange::isRead))
-                            .filter(call -> !run.isPassedOn(call))
-                            .toList();
+            List<ServiceCall> reads = readsBefore(key, lane);
             List<ServiceCall> ofTarget =
                     reads.stream().filter(read -> read.target().equals(key.target())).toList();
             (ofTarget.isEmpty() ? reads : ofTarget)
                     .stream().limit(READS_PER_KEY).forEach(read -> promote(read, Weight.TOUCH));
         }
+    }
+
+    /// A commit says nothing by itself. So this shows the first write of its transaction to each table, and of the other request the
+    /// same writes, and what it read of those tables while they were not committed.
+    private void promoteTransaction(ServiceCall commit, RequestLane lane) {
+        Set<String> targets = new HashSet<>();
+        List<ServiceCall> writes =
+                RequestLane.transaction(commit, run.calls()).stream()
+                        .filter(call -> call.is(RecordedExchange::isWrite))
+                        .filter(call -> targets.add(call.target()))
+                        .limit(WRITES_PER_COMMIT)
+                        .toList();
+        for (ServiceCall write : writes) {
+            counterpart(write, lane)
+                    .ifPresent(own -> {
+                        promote(own, Weight.TOUCH);
+                        uncommitted.add(own);
+                    });
+            lane.calls().stream()
+                    .filter(call ->
+                            call.is(RecordedExchange::isRead)
+                                    && call.target().equals(write.target())
+                                    && call.sentNanos() > commit.sentNanos()
+                                    && call.sentNanos() < commit.arrivedNanos())
+                    .limit(1)
+                    .forEach(read -> promote(read, Weight.TOUCH));
+        }
+    }
+
+    private static Optional<ServiceCall> counterpart(ServiceCall mark, RequestLane lane) {
+        List<ServiceCall> calls = lane.calls();
+        return Stream.of(
+                        calls.stream().filter(mark::equals),
+                        calls.stream().filter(call -> call.request().equals(mark.request())),
+                        calls.stream().filter(call -> call.name().equals(mark.name())))
+                .flatMap(fitting -> fitting)
+                .findFirst();
+    }
+
+    /// While a request waits for a lock or a held call, further calls that were guessed to be its own are mostly background work.
+    private void demoteDoubtful(RequestLane lane) {
+        List<ServiceCall> blocked =
+                lane.calls().stream()
+                        .filter(call -> !run.isPassedOn(call) && call.isSlow())
+                        .toList();
+        for (ServiceCall call : lane.calls()) {
+            if (call.isGuess()
+                    && !marked.contains(call)
+                    && blocked.stream()
+                            .anyMatch(waiting ->
+                                    !waiting.connection().equals(call.connection())
+                                            && waiting.sentNanos() < call.sentNanos()
+                                            && call.sentNanos() < waiting.lastNanos())) {
+                weights.put(call, Weight.BOOKKEEPING);
+            }
+        }
+    }
+
+    /// The end of a transaction is of no interest if none of its writes is.
+    private void demoteCommits(RequestLane lane) {
+        for (ServiceCall commit : lane.calls()) {
+            if (of(commit) == Weight.FRAME
+                    && commit.is(RecordedExchange::endsTransaction)
+                    && RequestLane.transaction(commit, lane.calls()).stream()
+                            .noneMatch(call -> of(call).compareTo(Weight.TOUCH) <= 0)) {
+                weights.put(commit, Weight.WRITE);
+            }
+        }
+    }
+
+    /// The hold may come before the write that does the damage. So this shows the later writes of a field that differs, with what their
+    /// request had read of that table.
+    private void promoteUpdates(RequestLane lane) {
+        lane.calls().stream()
+                .filter(this::writesDifferingField)
+                .limit(READS_PER_KEY)
+                .forEach(write -> {
+                    promote(write, Weight.TOUCH);
+                    readsBefore(write, lane).stream()
+                            .filter(read -> read.target().equals(write.target()))
+                            .limit(1)
+                            .forEach(read -> promote(read, Weight.TOUCH));
+                });
+    }
+
+    /// The latest first.
+    private List<ServiceCall> readsBefore(ServiceCall later, RequestLane lane) {
+        return lane.calls().subList(0, lane.calls().indexOf(later)).reversed().stream()
+                .filter(call -> call.is(RecordedExchange::isRead) && !run.isPassedOn(call))
+                .toList();
     }
 
     private void promote(ServiceCall call, Weight weight) {
@@ -126,15 +234,16 @@ final class CallWeights {
         }
         // The second request of a race has the same statements as the first.
         boolean mirrorsMark =
-                marked.stream().anyMatch(mark -> mark.request().equals(call.request()));
-        if (mirrorsMark || call.isUnanswered() || writesDifferingField(call)) {
+                !call.is(RecordedExchange::endsTransaction)
+                        && marked.stream().anyMatch(mark -> mark.request().equals(call.request()));
+        if (mirrorsMark || call.isUnanswered() || followsUnanswered(call, lane)) {
             return Weight.TOUCH;
         }
         if (isBookkeeping(call, lane)) {
             return Weight.BOOKKEEPING;
         }
         if (damage.writes().isEmpty()
-                ? call.is(RecordedExchange::failed) || isRepeated(call, lane)
+                ? call.is(RecordedExchange::failed) || (!run.isRace() && isRepeated(call, lane))
                 : damage.touches().contains(call)) {
             return Weight.TOUCH;
         }
@@ -144,8 +253,18 @@ final class CallWeights {
         return call.is(exchange -> !exchange.isWrite()) ? Weight.READ : Weight.WRITE;
     }
 
+    /// A retry may have another id, so only its name counts.
+    private static boolean followsUnanswered(ServiceCall call, RequestLane lane) {
+        return lane.calls().subList(0, lane.calls().indexOf(call)).reversed().stream()
+                .filter(earlier ->
+                        earlier.name().equals(call.name()) && earlier.to().equals(call.to()))
+                .limit(1)
+                .anyMatch(ServiceCall::isUnanswered);
+    }
+
     private boolean writesDifferingField(ServiceCall call) {
         return call.is(RecordedExchange::isWrite)
+                && !run.isPassedOn(call)
                 && run.serialEpisode().stream()
                         .flatMap(episode -> episode.fieldNames().stream())
                         .anyMatch(field -> Mentions.hasWord(call.request(), field));

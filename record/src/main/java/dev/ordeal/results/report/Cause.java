@@ -60,10 +60,13 @@ record Cause(
                         .sorted(Comparator.comparingLong(Timeline.Strike::fromNanos))
                         .map(strike ->
                                 Printable.line(
-                                        "At %s %s.%s"
+                                        "At %s %s.%s%s"
                                                 .formatted(
                                                         at(strike.fromNanos()),
                                                         strike.inWords(),
+                                                        run.isApplication()
+                                                                ? FaultWords.outage(strike)
+                                                                : "",
                                                         power.losses(strike))))
                         .toList();
         return new Cause(
@@ -95,16 +98,20 @@ record Cause(
 
     private static List<String> observations(ReportedRun run, FirstViolation violation) {
         LastCalls last = new LastCalls(run, run.damage());
-        // A tested overlap needs no account of who was last.
-        boolean isOverlap = run.proof().filter(Proof::isOverlap).isPresent();
+        Optional<Silence> silence = last.silence();
+        // Who was last would only distract from a tested cause, or from a worker that has stopped.
+        boolean isKnown =
+                run.isRace()
+                        || run.proof().filter(Proof::hasWindow).isPresent()
+                        || silence.isPresent();
         Stream<Optional<String>> ofNodes =
                 Stream.of(
                         new PowerFailures(run).unsyncedWrite(violation),
                         run.isApplication()
                                 ? Optional.empty()
                                 : new LocalAnswers(run).sentence(violation),
-                        last.silence().map(Silence::sentence),
-                        isOverlap || run.requestLanes().isEmpty()
+                        silence.map(Silence::sentence),
+                        isKnown || run.requestLanes().isEmpty()
                                 ? Optional.empty()
                                 : last.lastTouch());
         return Stream.concat(run.damage().remarks().stream(), ofNodes.flatMap(Optional::stream))
@@ -150,6 +157,11 @@ record Cause(
         return Comparator.comparing((Timeline.Strike strike) ->
                         !strike.nodes().isEmpty()
                                 && strike.nodes().stream().noneMatch(services::contains))
+                .thenComparing(strike ->
+                        damage.operations().stream()
+                                .noneMatch(operation ->
+                                        strike.fromNanos() <= run.endOf(operation)
+                                                && strike.toNanos() >= operation.invokedNanos()))
                 .thenComparingLong(damage::distanceTo);
     }
 

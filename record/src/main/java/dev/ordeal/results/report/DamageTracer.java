@@ -55,7 +55,22 @@ final class DamageTracer {
                         .or(this::ofOperations)
                         .or(this::ofTotal)
                         .orElse(Damage.NONE);
-        return damage.isEmpty() ? ofSilence().orElse(damage) : damage;
+        return damage.isEmpty() ? ofReturnedValue().or(this::ofSilence).orElse(damage) : damage;
+    }
+
+    /// The evidence is only a read, which returned a value that exactly one operation had sent, perhaps for another key.
+    private Optional<Damage> ofReturnedValue() {
+        for (Operation reader : violation.lastOperations()) {
+            List<Operation> senders =
+                    run.history().operations().stream()
+                            .limit(reader.index())
+                            .filter(operation -> Mentions.hasSentResultOf(operation, reader))
+                            .toList();
+            if (senders.size() == 1 && !reader.f().startsWith(Operation.OF_CHECK)) {
+                return Optional.of(touching(List.of(senders.getFirst(), reader), false, List.of()));
+            }
+        }
+        return Optional.empty();
     }
 
     /// If the evidence leads nowhere, faults and log lines are chosen by the moment at which a worker stopped.
@@ -73,7 +88,7 @@ final class DamageTracer {
     }
 
     private Damage of(FailureStreak streak) {
-        return touching(streak.operations(), false, List.of(streak.sentence()));
+        return touching(streak.operations(), false, streak.remarks(run));
     }
 
     private Stream<ServiceCall> callsOf(Operation operation) {
@@ -254,7 +269,8 @@ final class DamageTracer {
                                         operation -> callsOf(operation).findAny().isEmpty()))
                         .limit(MAX_OPERATIONS)
                         .toList();
-        return Optional.of(touching(withOverlapping(operations), false, List.of()));
+        return Optional.of(
+                touching(withInterruptedSave(withOverlapping(operations)), false, List.of()));
     }
 
     /// Adds the other operation of a race: the only one that ran meanwhile, if nothing worse than the delay of a call happened to them.
@@ -276,6 +292,27 @@ final class DamageTracer {
         return meanwhile.size() == 2 ? meanwhile : operations;
     }
 
+    /// A crash in the middle of one request's disk calls may destroy what others had stored. Of many such crashes, none stands out.
+    private List<Operation> withInterruptedSave(List<Operation> operations) {
+        List<Timeline.Strike> crashes =
+                run.timeline.struck().stream()
+                        .filter(strike -> strike.takesDown() && DiskCalls.isAtDiskCall(strike))
+                        .toList();
+        if (crashes.size() != 1 || operations.size() != 1) {
+            return operations;
+        }
+        Timeline.Strike crash = crashes.getFirst();
+        Stream<Operation> interrupted =
+                run.history().operations().stream()
+                        .filter(operation ->
+                                operation.invokedNanos() > operations.getFirst().invokedNanos()
+                                        && operation.invokedNanos() <= crash.fromNanos()
+                                        && crash.fromNanos() <= run.endOf(operation)
+                                        && crash.nodes().contains(String.valueOf(operation.node())))
+                        .limit(1);
+        return Stream.concat(operations.stream(), interrupted).toList();
+    }
+
     private Damage touching(List<Operation> operations, boolean isComplete, List<String> remarks) {
         Set<String> frontNodes =
                 run.history().operations().stream()
@@ -283,12 +320,13 @@ final class DamageTracer {
                         .filter(Objects::nonNull)
                         .collect(Collectors.toSet());
         List<ServiceCall> touches =
-                calls.stream()
-                        .filter(call ->
-                                operations.stream()
-                                        .anyMatch(
-                                                operation -> touches(call, operation, frontNodes)))
-                        .toList();
+                ServiceCalls.withoutRepeatedReads(
+                        calls.stream()
+                                .filter(call ->
+                                        operations.stream()
+                                                .anyMatch(operation ->
+                                                        touches(call, operation, frontNodes)))
+                                .toList());
         return new Damage(List.of(), operations, List.of(), touches, isComplete, remarks);
     }
 

@@ -121,7 +121,7 @@ public final class Descriptions {
         }
         Map<Object, Object> own = new LinkedHashMap<>(fields);
         List.of(SerialCheck.ONLY_STEP, SerialCheck.FLOW, SerialCheck.AS_USER).forEach(own::remove);
-        return own;
+        return own.isEmpty() && !fields.isEmpty() ? null : own;
     }
 
     private static String argument(Operation operation) {

@@ -3,15 +3,20 @@ package dev.ordeal.results.report;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.RecordedDisks.DiskCall;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The disk calls of a service that keeps its own files, as calls to a service named `disk`. They do not tell for which request they were
 /// made, so each counts for an operation only if no other one was running.
 final class DiskCalls {
     static final String DISK = "disk";
+
+    private static final Pattern DISK_TRIGGER =
+            Pattern.compile("\"(create|write|truncate|fsync|rename|unlink) ");
 
     private final ReportedRun run;
 
@@ -22,7 +27,8 @@ final class DiskCalls {
         this.run = run;
     }
 
-    /// Those during some operations, of the nodes that served them without calling another service.
+    /// Those during some operations, of the nodes that served them without calling another service, and of those that a fault
+    /// struck at a disk call meanwhile.
     List<ServiceCall> during(List<Operation> operations) {
         if (operations.isEmpty() || !run.isApplication()) {
             return List.of();
@@ -36,7 +42,13 @@ final class DiskCalls {
                         .filter(run::isPassedOn)
                         .map(ServiceCall::to)
                         .filter(node -> calls.stream().noneMatch(call -> call.from().equals(node)))
-                        .collect(Collectors.toSet());
+                        .collect(Collectors.toCollection(HashSet::new));
+        run.timeline.struck().stream()
+                .filter(DiskCalls::isAtDiskCall)
+                .filter(strike ->
+                        operations.stream()
+                                .anyMatch(operation -> isRunning(operation, strike.fromNanos())))
+                .forEach(strike -> nodes.addAll(strike.nodes()));
         List<Operation> candidates =
                 run.history().operations().stream()
                         .filter(other ->
@@ -50,6 +62,10 @@ final class DiskCalls {
                                 .anyMatch(operation -> isRunning(operation, call.atNanos())))
                 .map(call -> asCall(call, owner(candidates, call.atNanos())))
                 .toList();
+    }
+
+    static boolean isAtDiskCall(Timeline.Strike strike) {
+        return DISK_TRIGGER.matcher(strike.trigger()).find();
     }
 
     private boolean isRunning(Operation operation, long nanos) {

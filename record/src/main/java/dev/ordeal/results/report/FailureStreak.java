@@ -5,6 +5,7 @@ import static dev.ordeal.results.report.Descriptions.at;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.results.record.RecordedExchange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -13,9 +14,13 @@ import java.util.stream.Stream;
 
 /// How an application stopped answering. The evidence has only the last attempts, which may come an hour after the first.
 ///
-/// @param failures the operations of one kind since the last one that succeeded
+/// @param failures the operations of one kind between two that succeeded, or up to the end
 /// @param interrupted the last operation before the last fault before them, if there was one
 record FailureStreak(List<Operation> failures, List<Operation> interrupted) {
+    private static final String ABOUT_LOCKS =
+            "If a connection vanishes within a transaction, the database keeps its locks, unless you set idle_in_transaction_session_timeout in"
+                    + " PostgreSQL, idle_transaction_timeout in MariaDB, or wait_timeout in MySQL.";
+
     /// Empty unless the violation is a lack of progress.
     static Optional<FailureStreak> of(ReportedRun run, FirstViolation violation) {
         if (!run.isApplication()
@@ -29,24 +34,30 @@ record FailureStreak(List<Operation> failures, List<Operation> interrupted) {
                 run.history().operations().stream()
                         .filter(operation -> operation.f().equals(named.f()))
                         .toList();
-        List<Operation> failures = sinceLastSuccess(ofKind);
-        if (!failures.contains(named)) {
-            failures =
-                    sinceLastSuccess(
-                            ofKind.stream()
-                                    .filter(other -> Objects.equals(other.key(), named.key()))
-                                    .toList());
-        }
-        return failures.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new FailureStreak(failures, interrupted(run, failures.getFirst())));
+        List<Operation> ofAllKeys = around(named, ofKind);
+        List<Operation> ofKey =
+                around(
+                        named,
+                        ofKind.stream()
+                                .filter(other -> Objects.equals(other.key(), named.key()))
+                                .toList());
+        return Stream.of(ofAllKeys, ofKey)
+                .filter(failures -> !failures.isEmpty())
+                .min(Comparator.comparingInt(failures -> failures.getFirst().index()))
+                .map(failures ->
+                        new FailureStreak(failures, interrupted(run, failures.getFirst())));
     }
 
-    private static List<Operation> sinceLastSuccess(List<Operation> operations) {
-        return operations.reversed().stream()
+    /// The operations between the successes before and after one of them.
+    private static List<Operation> around(Operation failure, List<Operation> operations) {
+        int first = operations.indexOf(failure);
+        while (first > 0 && operations.get(first - 1).outcome() != Outcome.OK) {
+            first--;
+        }
+        return operations.stream()
+                .skip(first)
                 .takeWhile(operation -> operation.outcome() != Outcome.OK)
-                .toList()
-                .reversed();
+                .toList();
     }
 
     private static List<Operation> interrupted(ReportedRun run, Operation firstFailure) {
@@ -67,7 +78,21 @@ record FailureStreak(List<Operation> failures, List<Operation> interrupted) {
         return Stream.concat(interrupted.stream(), failures.stream()).distinct().limit(2).toList();
     }
 
-    String sentence() {
+    /// How it began, and where a database may be involved, how to keep it from holding the locks of a client that has vanished.
+    List<String> remarks(ReportedRun run) {
+        boolean hasVanished =
+                run.timeline.struck().stream()
+                        .anyMatch(strike ->
+                                strike.dropsSilently()
+                                        && strike.fromNanos() <= run.endOf(failures.getFirst()));
+        boolean usesSql =
+                run.calls().stream()
+                        .anyMatch(call ->
+                                call.is(RecordedExchange::isSql) && !run.isFromClient(call));
+        return hasVanished && usesSql ? List.of(sentence(), ABOUT_LOCKS) : List.of(sentence());
+    }
+
+    private String sentence() {
         Operation first = failures.getFirst();
         return "From #%s at %s on, no %s%s succeeded, in %s."
                 .formatted(

@@ -5,6 +5,8 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
     /// A shorter outage is just a restart.
     private static final long OUTAGE_NANOS = 1_000_000_000;
 
+    private static final int MAX_NAMED = 3;
+
     /// `web was killed`
     static String past(Timeline.Strike strike) {
         return new FaultWords(strike, true).event();
@@ -13,8 +15,19 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
     /// `web is killed and stays down for 45.0 s`, to follow "if".
     static String condition(Timeline.Strike strike) {
         FaultWords words = new FaultWords(strike, false);
-        boolean isOutage = strike.takesDown() && strike.lastedNanos() >= OUTAGE_NANOS;
-        return words.event() + (isOutage ? " and stays down" + words.lasting() : "");
+        return words.event() + (words.isOutage() ? " and stays down" + words.lasting() : "");
+    }
+
+    /// A sentence with a leading space; empty unless its nodes stayed down for some time.
+    static String outage(Timeline.Strike strike) {
+        FaultWords words = new FaultWords(strike, true);
+        return words.isOutage()
+                ? " The outage lasted " + Descriptions.span(strike.lastedNanos()) + "."
+                : "";
+    }
+
+    private boolean isOutage() {
+        return strike.takesDown() && strike.lastedNanos() >= OUTAGE_NANOS;
     }
 
     /// `web started again`
@@ -68,7 +81,10 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
     }
 
     private String ofConnections() {
-        String nodes = strike.where().isEmpty() ? "" : " of " + strike.where();
+        String nodes =
+                strike.nodes().isEmpty() || strike.nodes().size() > MAX_NAMED
+                        ? ""
+                        : " of " + strike.where();
         return switch (variant()) {
             case "split" -> "messages" + nodes + are() + "split into several TCP segments";
             case "small-buffers" -> "the socket buffers" + nodes + are() + "small" + lasting();

@@ -34,32 +34,26 @@ record LastCalls(ReportedRun run, Damage damage) {
         return damage.isComplete() ? Optional.empty() : Silence.before(run, violation().atNanos);
     }
 
-    /// For evidence that leads to no operation: the last calls of the service that crashed or went silent, or else those before the
-    /// last fault.
-    Optional<RequestLane> lane() {
-        if (!run.isApplication()) {
-            return Optional.empty();
-        }
-        Optional<RequestLane> ofCrash =
-                run.timeline.failures().stream()
-                        .filter(failure ->
-                                violation().evidence().sentence().contains(failure.sentence()))
-                        .findFirst()
-                        .flatMap(failure -> lane(failure.node(), failure.atNanos(), "it failed"));
-        return ofCrash.or(() ->
+    /// The last calls of the service that crashed or went silent.
+    Optional<RequestLane> ofStoppedService() {
+        return run.timeline.failures().stream()
+                .filter(failure -> violation().evidence().sentence().contains(failure.sentence()))
+                .findFirst()
+                .flatMap(failure -> lane(failure.node(), failure.atNanos(), "it failed"))
+                .or(() ->
                         silence()
                                 .map(Silence::lastCall)
-                                .flatMap(call -> lane(call.from(), call.sentNanos(), "then")))
-                .or(() ->
-                        Optional.of(run.timeline.struck())
-                                .filter(strikes -> strikes.size() == 1)
-                                .map(List::getFirst)
-                                .filter(strike -> strike.nodes().size() == 1)
-                                .flatMap(strike ->
-                                        lane(
-                                                strike.nodes().getFirst(),
-                                                strike.fromNanos(),
-                                                "the fault")));
+                                .flatMap(call -> lane(call.from(), call.sentNanos(), "then")));
+    }
+
+    /// Empty unless the run has one fault, of one node.
+    Optional<RequestLane> beforeOnlyFault() {
+        return Optional.of(run.timeline.struck())
+                .filter(strikes -> strikes.size() == 1)
+                .map(List::getFirst)
+                .filter(strike -> strike.nodes().size() == 1)
+                .flatMap(
+                        strike -> lane(strike.nodes().getFirst(), strike.fromNanos(), "the fault"));
     }
 
     private Optional<RequestLane> lane(String node, long untilNanos, String event) {
@@ -79,6 +73,7 @@ record LastCalls(ReportedRun run, Damage damage) {
                         new RequestLane(
                                 "",
                                 "The calls from and to %s until %s".formatted(node, event),
+                                calls.getLast().sentNanos(),
                                 calls.reversed()));
     }
 

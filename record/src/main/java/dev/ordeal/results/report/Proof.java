@@ -3,18 +3,28 @@ package dev.ordeal.results.report;
 import static dev.ordeal.results.report.Descriptions.code;
 
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.TestedCause;
 import dev.ordeal.results.record.TestedCause.Change;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Puts a [TestedCause] into words, and finds its window among the calls of the record. Only this class states a cause.
 final class Proof {
     private static final String CALL = "call ";
     private static final String REPLY = "reply ";
+
+    /// A message of a protocol that has no decoder, but begins with a word.
+    private static final Pattern TEXT_MESSAGE =
+            Pattern.compile("send (to|from) :\\d+ ([A-Za-z]{2,})");
+
+    private static final long AT_ONCE_NANOS = 10_000_000;
 
     private final ReportedRun run;
     private final TestedCause tested;
@@ -46,7 +56,11 @@ final class Proof {
         if (!tested.passesWith(Change.WITHOUT_FAULT)) {
             return Optional.empty();
         }
-        if (operations.isEmpty()) {
+        // Only the shrinker can tell that a request before the fault matters.
+        if (operations.isEmpty()
+                || (strike.trigger().isEmpty()
+                        && hasEndedBeforeFault()
+                        && !run.triage().minimal())) {
             return Optional.of(
                     "It fails if %s, even while no request is running. Without that fault, it does not."
                             .formatted(FaultWords.condition(strike)));
@@ -58,17 +72,15 @@ final class Proof {
         String ofFirst = needsSecond && isSameKind ? "the first" : first;
         boolean isOverlap = isOverlap();
         String what = isOverlap ? second + " runs" : FaultWords.condition(strike);
-        String also = needsSecond && !isOverlap ? ", and " + second + " is sent meanwhile" : "";
+        String also =
+                needsSecond && !isOverlap ? ", and " + second + " is sent " + delayOfSecond() : "";
         TestedCause.Window window = tested.window();
-        if (window == null || (window.after() == null && window.before() == null)) {
+        if (window == null || !hasWindow()) {
             return Optional.of(
                     "It fails if %s %s %s%s. %s, it does not."
                             .formatted(
                                     what,
-                                    run.endOf(operations.getLast()) < strike.fromNanos()
-                                                    && !needsSecond
-                                            ? "after"
-                                            : "during",
+                                    hasEndedBeforeFault() && !needsSecond ? "after" : "during",
                                     ofFirst,
                                     also,
                                     isOverlap ? "One after the other" : "Without that fault"));
@@ -83,6 +95,16 @@ final class Proof {
                                 outside()));
     }
 
+    private boolean hasEndedBeforeFault() {
+        return run.endOf(operations.getLast()) < strike.fromNanos();
+    }
+
+    /// Whether the fault did no harm at some other call.
+    boolean hasWindow() {
+        TestedCause.Window window = tested.window();
+        return window != null && (window.after() != null || window.before() != null);
+    }
+
     /// Whether the claim is about all of the operations. Under a fault without an event, only one of several may have met it.
     boolean namesOperations() {
         return claim().isPresent() && (operations.size() == 1 || needsSecond());
@@ -92,19 +114,29 @@ final class Proof {
         return operations.size() > 1 && tested.passesWith(Change.WITHOUT_SECOND_REQUEST);
     }
 
-    /// Whether the fault only lets a second request overtake the first.
+    /// Whether the fault only lets a second request overtake the first. If that is sent late, the length of the delay may matter too, as
+    /// with a lock that expires.
     boolean isOverlap() {
-        return needsSecond() && strike.isDelayOfOneCall();
+        return needsSecond()
+                && strike.isDelayOfOneCall()
+                && !strike.trigger().contains('"' + REPLY)
+                && operations.getLast().invokedNanos() - strike.fromNanos() < AT_ONCE_NANOS;
     }
 
-    private static String place(
-            TestedCause.@Nullable Point after, TestedCause.@Nullable Point before) {
+    private String delayOfSecond() {
+        long nanos = operations.getLast().invokedNanos() - strike.fromNanos();
+        return nanos < AT_ONCE_NANOS ? "meanwhile" : Descriptions.span(nanos) + " later";
+    }
+
+    /// A hold "before" a message catches that very message.
+    private String place(TestedCause.@Nullable Point after, TestedCause.@Nullable Point before) {
+        String until = strike.kind().equals("hold") && !isOverlap() ? "up to " : "before ";
         if (after != null && before != null) {
-            return "after " + name(after) + " and before " + name(before);
+            return "after " + name(after) + " and " + until + name(before);
         }
         return after != null
                 ? "after " + name(after)
-                : "before " + name(Objects.requireNonNull(before));
+                : until + name(Objects.requireNonNull(before));
     }
 
     private static String name(TestedCause.Point point) {
@@ -115,6 +147,10 @@ final class Proof {
     static String name(String event) {
         if (event.equals("answer *")) {
             return "the response to the client";
+        }
+        Matcher text = TEXT_MESSAGE.matcher(event);
+        if (text.matches()) {
+            return (text.group(1).equals("to") ? "" : "the response ") + code(text.group(2));
         }
         if (event.startsWith(REPLY)) {
             return "the response to " + code(event.substring(REPLY.length()));
@@ -180,31 +216,45 @@ final class Proof {
                 .map(point -> name(point));
     }
 
+    /// Whether a call that belongs to no operation is one of the struck service, about the key of the first request.
+    boolean mayServeFirstRequest(ServiceCall call) {
+        return namesOperations()
+                && !operations.isEmpty()
+                && strike.nodes().contains(call.from())
+                && call.sentNanos() >= operations.getFirst().invokedNanos()
+                && Mentions.hasWord(call.request(), operations.getFirst().key());
+    }
+
     private Optional<ServiceCall> callAt(
             TestedCause.Window window, TestedCause.@Nullable Point point) {
         if (point == null || operations.isEmpty()) {
             return Optional.empty();
         }
         Operation first = operations.getFirst();
-        if (!point.event().startsWith(CALL) && !point.event().startsWith(REPLY)) {
-            return run.diskCalls().stream()
-                    .filter(call ->
-                            window.nodes().contains(call.from())
-                                    && call.sentNanos() >= first.invokedNanos()
-                                    && DiskCalls.isEvent(call, point.event()))
-                    .skip(Math.max(0, point.nth() - 1))
-                    .findFirst()
-                    // After a crash, it would be a call of the restart or of a later request.
-                    .filter(call -> call.operation() == first.index());
-        }
-        return run.calls().stream()
-                .filter(call -> call.operation() == first.index())
+        return Stream.concat(run.calls().stream(), run.diskCalls().stream())
                 .filter(call ->
-                        (point.event().equals(CALL + call.name())
-                                        && window.nodes().contains(call.from()))
-                                || (point.event().equals(REPLY + call.name())
-                                        && window.nodes().contains(call.to())))
+                        call.operation() == first.index()
+                                || (call.operation() < 0 && mayServeFirstRequest(call)))
+                .filter(call -> isEvent(call, point.event(), window.nodes()))
                 .skip(Math.max(0, point.nth() - 1))
-                .findFirst();
+                .findFirst()
+                // After a crash, it would be a call of the restart or of a retry.
+                .filter(call ->
+                        !strike.takesDown()
+                                || strike.kind().equals("stop")
+                                || call.sentNanos() <= strike.fromNanos());
+    }
+
+    private static boolean isEvent(ServiceCall call, String event, List<String> nodes) {
+        if (event.startsWith(REPLY)) {
+            return event.equals(REPLY + call.name()) && nodes.contains(call.to());
+        }
+        Matcher text = TEXT_MESSAGE.matcher(event);
+        return nodes.contains(call.from())
+                && (event.equals(CALL + call.name())
+                        || (call.isToDisk() && DiskCalls.isEvent(call, event))
+                        || (text.matches()
+                                && text.group(1).equals("to")
+                                && text.group(2).equals(call.name())));
     }
 }

@@ -96,7 +96,7 @@ final class ReportSections {
                 .map(cause ->
                         new CauseWithRows(
                                 cause,
-                                RowTable.of(run).orElse(null),
+                                RowTable.of(FindingCard.evidence(run)).orElse(null),
                                 run.requestLanes().map(RequestLanes::isShort).orElse(true)));
     }
 

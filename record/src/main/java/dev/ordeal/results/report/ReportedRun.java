@@ -23,6 +23,7 @@ import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.TestedCause;
 import dev.ordeal.results.record.TriageNotes;
+import dev.ordeal.results.trace.OperationEnds;
 import dev.ordeal.results.trace.Span;
 import dev.ordeal.results.trace.Traces;
 import java.util.ArrayList;
@@ -58,6 +59,7 @@ public final class ReportedRun {
 
     private final RecordedMessages messages;
     private final Traces traces;
+    private final OperationEnds ends;
     private final List<String> nodeNames;
     private final List<ServiceCall> calls;
     private final List<ServiceCall> diskCalls;
@@ -148,6 +150,7 @@ public final class ReportedRun {
         this.history = history;
         this.nodes = List.copyOf(nodes);
 
+        this.ends = new OperationEnds(history, facts == null ? 0 : facts.timeoutNanos());
         this.timeline = Timeline.of(history);
         this.figures = Figures.of(history);
         this.originNanos = facts == null ? 0 : facts.originNanos();
@@ -243,11 +246,9 @@ public final class ReportedRun {
         return logs == null ? TriageNotes.NONE : TriageNotes.read(logs.directory());
     }
 
-    /// When an operation returned, or its client's timeout ended.
+    /// When an operation returned, or its client gave up.
     long endOf(Operation operation) {
-        return operation.returnedNanos() == Operation.NEVER
-                ? operation.invokedNanos() + (facts == null ? 0 : facts.timeoutNanos())
-                : operation.returnedNanos();
+        return ends.of(operation);
     }
 
     /// Whether two operations ran at the same time. Each overlaps with itself.
@@ -325,6 +326,12 @@ public final class ReportedRun {
 
     Optional<SerialEpisode> serialEpisode() {
         return Optional.ofNullable(serialEpisode);
+    }
+
+    /// Whether experiments or the serial check have shown that one request must overtake another.
+    boolean isRace() {
+        return proof().filter(Proof::isOverlap).isPresent()
+                || serialEpisode().filter(episode -> !episode.isRetry()).isPresent();
     }
 
     /// The operations of the tested episode, or else those that touched the evidence.

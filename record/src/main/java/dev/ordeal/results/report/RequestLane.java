@@ -16,9 +16,11 @@ import java.util.stream.Stream;
 /// A column of [RequestLanes]: the calls that were made for one operation or on one connection.
 ///
 /// @param name short, for a terminal; empty if the calls are those of a service
+/// @param sinceNanos when its operation began, or else its first call
 /// @param calls in the order in which they were sent
-record RequestLane(String name, String heading, List<ServiceCall> calls) {
+record RequestLane(String name, String heading, long sinceNanos, List<ServiceCall> calls) {
     private static final int MAX_LANES = 3;
+    private static final int MAX_HEADING = 70;
 
     /// The calls of a pipeline have one time.
     static final Comparator<ServiceCall> AS_SENT =
@@ -42,8 +44,8 @@ record RequestLane(String name, String heading, List<ServiceCall> calls) {
                 Stream.concat(run.calls().stream(), run.diskCalls().stream()).toList()) {
             List<ServiceCall> lane =
                     byOwner.get(
-                            call.operation() < 0 && touches.contains(call)
-                                    ? ownerOfJob(call, operations)
+                            call.operation() < 0
+                                    ? ownerOfJob(run, call, touches.contains(call))
                                     : call.operation());
             if (lane != null && placed.add(call)) {
                 lane.add(call);
@@ -53,17 +55,24 @@ record RequestLane(String name, String heading, List<ServiceCall> calls) {
                 .filter(owned -> !owned.getValue().isEmpty())
                 .limit(MAX_LANES)
                 .map(owned -> of(run, owned.getKey(), owned.getValue()))
-                .sorted(Comparator.comparing(lane -> lane.calls.getFirst(), AS_SENT))
+                .sorted(Comparator.comparingLong(RequestLane::sinceNanos))
                 .toList();
     }
 
-    /// For a call that no trace leads to; negative if its values do not tell.
-    private static int ownerOfJob(ServiceCall call, List<Operation> operations) {
+    /// For a call that no trace leads to; negative if nothing tells. What a fault strikes in a tested episode works for its first request.
+    private static int ownerOfJob(ReportedRun run, ServiceCall call, boolean touchesDamage) {
+        List<Operation> operations = run.suspects();
         return operations.stream()
                 .filter(operation ->
-                        operations.size() == 1 || Mentions.identifies(call.text(), operation))
-                .map(Operation::index)
+                        touchesDamage
+                                && (operations.size() == 1
+                                        || Mentions.identifies(call.text(), operation)))
                 .findFirst()
+                .or(() ->
+                        run.proof()
+                                .filter(proof -> proof.mayServeFirstRequest(call))
+                                .map(proof -> proof.operations.getFirst()))
+                .map(Operation::index)
                 .orElse(-1);
     }
 
@@ -71,22 +80,27 @@ record RequestLane(String name, String heading, List<ServiceCall> calls) {
         calls.sort(AS_SENT);
         if (owner instanceof Integer index) {
             Operation operation = run.history().operation(index);
+            String what = Descriptions.what(operation);
+            // The client's request below has the response.
             String heading =
                     "#%s %s (%s)"
                             .formatted(
                                     index,
-                                    Descriptions.what(operation),
+                                    what.length() > MAX_HEADING ? what.split(" → ", 2)[0] : what,
                                     Descriptions.outcome(operation));
-            return new RequestLane("#" + index, heading, calls);
+            return new RequestLane("#" + index, heading, operation.invokedNanos(), calls);
         }
         ServiceCall.Connection connection = calls.getFirst().connection();
         String name = connection.from() + ":" + connection.fromPort();
         return new RequestLane(
-                name, "the connection from " + name + " to " + connection.to(), calls);
+                name,
+                "the connection from " + name + " to " + connection.to(),
+                calls.getFirst().sentNanos(),
+                calls);
     }
 
-    /// Only the write itself if it is in no transaction.
-    private static List<ServiceCall> transaction(ServiceCall write, List<ServiceCall> calls) {
+    /// Only the call itself if it is in no transaction.
+    static List<ServiceCall> transaction(ServiceCall write, List<ServiceCall> calls) {
         List<ServiceCall> open = null;
         for (ServiceCall call : calls) {
             if (!call.connection().equals(write.connection())) {

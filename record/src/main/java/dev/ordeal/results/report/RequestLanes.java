@@ -2,7 +2,6 @@ package dev.ordeal.results.report;
 
 import static dev.ordeal.results.report.Descriptions.plural;
 
-import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.report.CallWeights.Weight;
@@ -25,17 +24,12 @@ final class RequestLanes {
     private static final int MAX_CALLS_PER_LANE = 150;
 
     /// So many calls fit on the first screen.
-    private static final int MAX_UNFOLDED = 11;
+    private static final int MAX_UNFOLDED = 12;
 
-    private static final int MAX_FAULT_ROWS = 6;
+    /// So many rows leave room for log lines, even if they wrap.
+    private static final int MAX_SHORT = 8;
+
     private static final int MAX_DISK_ROWS = 8;
-    private static final int MAX_REQUEST = 110;
-    private static final int MAX_RESPONSE = 50;
-
-    /// What a client got is often the damage itself.
-    private static final int MAX_RESPONSE_TO_CLIENT = 80;
-
-    private static final long SLOW_NANOS = 400_000_000;
 
     /// The lane of a row that spans all of them.
     private static final int ALL = -1;
@@ -66,7 +60,7 @@ final class RequestLanes {
                     atNanos,
                     lane,
                     route,
-                    Descriptions.cut(both.replace("\n", ", "), 2 * MAX_REQUEST),
+                    Descriptions.cut(both.replace("\n", ", "), 2 * CallTexts.MAX_REQUEST),
                     response,
                     both,
                     guess,
@@ -89,14 +83,13 @@ final class RequestLanes {
     private final @Nullable ServiceCall closing;
     private final List<RequestLane> lanes;
     private final List<Hold> holds;
+    private final CallTexts texts;
     private final List<Row> rows = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     /// Empty if no calls were traced for the evidence. For a replicated system, a client's own HTTP request says no more than its operation.
     static Optional<RequestLanes> of(ReportedRun run, Damage damage) {
-        List<RequestLane> traced = RequestLane.allOf(run, damage);
-        List<RequestLane> lanes =
-                traced.isEmpty() ? new LastCalls(run, damage).lane().stream().toList() : traced;
+        List<RequestLane> lanes = lanes(run, damage);
         boolean hasCalls =
                 lanes.stream()
                         .flatMap(lane -> lane.calls().stream())
@@ -105,6 +98,23 @@ final class RequestLanes {
                                         || !run.isFromClient(call)
                                         || call.is(RecordedExchange::isSql));
         return hasCalls ? Optional.of(new RequestLanes(run, damage, lanes)) : Optional.empty();
+    }
+
+    /// Without a window, the requests of a tested episode say less than the last calls of a service that has stopped.
+    private static List<RequestLane> lanes(ReportedRun run, Damage damage) {
+        List<RequestLane> traced = RequestLane.allOf(run, damage);
+        boolean isTelling =
+                !damage.operations().isEmpty()
+                        || !damage.writes().isEmpty()
+                        || run.proof().filter(Proof::hasWindow).isPresent();
+        if ((isTelling && !traced.isEmpty()) || !run.isApplication()) {
+            return traced;
+        }
+        LastCalls last = new LastCalls(run, damage);
+        return last.ofStoppedService()
+                .or(() -> traced.isEmpty() ? last.beforeOnlyFault() : Optional.empty())
+                .map(List::of)
+                .orElse(traced);
     }
 
     private RequestLanes(ReportedRun run, Damage damage, List<RequestLane> lanes) {
@@ -122,7 +132,9 @@ final class RequestLanes {
                         .filter(Objects::nonNull)
                         .distinct()
                         .toList();
-        addCalls(new CallWeights(run, damage, lanes, marked), marked);
+        CallWeights weights = new CallWeights(run, damage, lanes, marked);
+        texts = new CallTexts(run, damage, weights.keyCalls());
+        addCalls(weights, marked);
         addFaults();
         rows.sort(Comparator.comparingLong(Row::atNanos));
         if (rows.stream().filter(Row::isPlainDiskCall).count() > MAX_DISK_ROWS) {
@@ -145,11 +157,13 @@ final class RequestLanes {
                         .filter(call -> !repeats.contains(call))
                         .toList();
         Set<ServiceCall> unfolded =
-                ranked.stream()
+                Stream.concat(onlyRequests(), ranked.stream())
+                        .distinct()
                         .filter(call -> weights.of(call) != Weight.BOOKKEEPING && !call.isToDisk())
-                        // Other calls would only distract from those with the values of a row.
+                        // Other calls would only distract from those with the values of a row, or
+                        // from a race.
                         .filter(call ->
-                                damage.rows().isEmpty()
+                                (damage.rows().isEmpty() && !run.isRace())
                                         || weights.size() <= 3 * MAX_UNFOLDED
                                         || weights.of(call).compareTo(Weight.FRAME) <= 0)
                         .limit(MAX_UNFOLDED)
@@ -188,6 +202,14 @@ final class RequestLanes {
             notes.add(
                     "A disk call stands below the request that was running, or across several. Reads of files are not recorded.");
         }
+    }
+
+    /// Of each lane that has just one, the request of its client.
+    private Stream<ServiceCall> onlyRequests() {
+        return lanes.stream()
+                .map(lane -> lane.calls().stream().filter(run::isFromClient).toList())
+                .filter(requests -> requests.size() == 1)
+                .map(List::getFirst);
     }
 
     /// A call that is shown for only one of two requests would suggest that the other one did not make it.
@@ -240,12 +262,15 @@ final class RequestLanes {
         boolean isLate =
                 call.equals(closing) || hold.filter(held -> !held.isOfResponse()).isPresent();
         long atNanos = isLate ? call.arrivedNanos() : call.sentNanos();
+        if (lane != ALL && atNanos < lanes.get(lane).sinceNanos() && !call.isUnanswered()) {
+            atNanos = call.lastNanos(); // A poll that got the job.
+        }
         return new Row(
                 atNanos,
                 lane,
                 (run.isFromClient(call) ? "client" : call.from()) + " → " + call.to(),
-                text(call),
-                response(call),
+                texts.request(call, lane == ALL ? List.of() : lanes.get(lane).calls()),
+                texts.response(call),
                 call.request() + (call.response().isEmpty() ? "" : "\n\n" + call.response()),
                 call.isGuess() && !lanes.getFirst().name().isEmpty(),
                 weight,
@@ -260,114 +285,32 @@ final class RequestLanes {
                 && (opening == null || nanos >= opening.sentNanos());
     }
 
-    /// A long statement is reduced to the values of the damage.
-    private String text(ServiceCall call) {
-        String brief = call.brief(MAX_REQUEST);
-        if (!brief.contains("…") || !call.name().matches("(?i)(insert|update|replace) .*")) {
-            return brief;
-        }
-        String values =
-                damage.rows().stream()
-                        .flatMap(row -> RowValues.of(row).assignedIn(call.request()).stream())
-                        .distinct()
-                        .map(cell -> cell.column() + " = " + cell.value())
-                        .collect(Collectors.joining(", "));
-        return values.isEmpty() || call.name().matches("(?i)update .*")
-                ? brief
-                : Descriptions.cut(call.name() + " … " + values, MAX_REQUEST);
-    }
-
-    /// Empty for a disk call.
-    private String response(ServiceCall call) {
-        int max = run.isFromClient(call) ? MAX_RESPONSE_TO_CLIENT : MAX_RESPONSE;
-        if (call.reply() == null) {
-            return call.decoded()
-                    .map(exchange -> exchange.briefResponse(max))
-                    .orElse("no response");
-        }
-        long took = call.lastNanos() - call.sentNanos();
-        return call.decoded()
-                        .map(exchange -> exchange.briefResponse(max))
-                        .orElseGet(() -> Descriptions.cut(call.response(), max))
-                + (took >= SLOW_NANOS ? " (after " + Descriptions.span(took) + ")" : "")
-                + (call.answeredNanos() == Operation.NEVER ? " (never received)" : "");
-    }
-
     private void addFaults() {
         LongSummaryStatistics times =
                 rows.stream()
                         .filter(row -> !row.folded)
                         .mapToLong(Row::atNanos)
                         .summaryStatistics();
-        List<Timeline.Strike> strikes =
-                run.serialEpisode()
-                        .map(episode -> List.of(episode.strike()))
-                        .orElseGet(() ->
-                                run.timeline.struck().stream()
-                                        .filter(strike -> isAmongCalls(strike, times))
-                                        .toList());
-        strikes.stream()
-                .flatMap(strike -> faultRows(strike, times.getMax()))
-                .limit(MAX_FAULT_ROWS)
-                .forEach(rows::add);
-    }
-
-    /// Work that is missing may have been lost in a crash just after its last call.
-    private boolean isAmongCalls(Timeline.Strike strike, LongSummaryStatistics times) {
-        long endNanos =
-                Math.max(times.getMax(), damage.isComplete() ? 0 : damage.times().getMax())
-                        + (strike.takesDown() && !damage.isComplete() ? SLOW_NANOS : 1_000_000);
-        return run.proof().isPresent()
-                || run.triage().minimal()
-                || (strike.toNanos() >= times.getMin() && strike.fromNanos() <= endNanos);
-    }
-
-    private Stream<Row> faultRows(Timeline.Strike strike, long lastCallNanos) {
-        for (Hold hold : holds) {
-            if (hold.strike().equals(strike)) {
-                RequestLane lane =
-                        lanes.stream()
-                                .filter(each -> each.calls().contains(hold.call()))
-                                .findFirst()
-                                .orElseThrow();
-                return Stream.of(fault(strike.fromNanos(), hold.inWords(lane.name()), ""));
-            }
+        for (LaneFaults.Event event : new LaneFaults(run, lanes, holds, times).events()) {
+            rows.add(
+                    new Row(
+                            event.atNanos(),
+                            ALL,
+                            "",
+                            event.text(),
+                            "",
+                            "",
+                            false,
+                            Weight.TOUCH,
+                            false,
+                            isInWindow(event.atNanos()),
+                            event.label()));
         }
-        String closes =
-                closing == null && opening != null && !strike.isDelayOfOneCall()
-                        ? run.proof()
-                                .flatMap(Proof::closingName)
-                                .map(name ->
-                                        "a healthy request goes on with " + name.replace("`", ""))
-                                .orElse("")
-                        : "";
-        return Stream.of(
-                        fault(strike.fromNanos(), strike.inWords(), closes),
-                        fault(strike.toNanos(), FaultWords.end(strike), ""))
-                .limit(
-                        strike.toNanos() <= lastCallNanos && !strike.variant().startsWith("forget")
-                                ? 2
-                                : 1);
-    }
-
-    private Row fault(long atNanos, String text, String label) {
-        return new Row(
-                atNanos,
-                ALL,
-                "",
-                text,
-                "",
-                "",
-                false,
-                Weight.TOUCH,
-                false,
-                isInWindow(atNanos),
-                label);
     }
 
     /// Whether the first screen has room for more.
     boolean isShort() {
-        return lanes.size() == 1 || rows.stream().filter(row -> !row.folded).count() < MAX_UNFOLDED;
+        return lanes.size() == 1 || rows.stream().filter(row -> !row.folded).count() < MAX_SHORT;
     }
 
     Page page() {

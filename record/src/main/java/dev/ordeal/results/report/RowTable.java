@@ -21,27 +21,6 @@ record RowTable(List<String> columns, List<List<String>> rows, int more) {
     private static final int MAX_ROWS = 3;
     private static final int MAX_COLUMNS = 8;
     private static final int MAX_CELL = 60;
-    private static final int MAX_SERIAL_CELL = 28;
-
-    /// For the headline of a run: its offending rows, or the fields of a serial finding if the sentence does not have them all.
-    static Optional<RowTable> of(ReportedRun run) {
-        return run.serialEpisode()
-                .map(episode -> SerialColumns.allOf(run.judgement()).getFirst())
-                .filter(columns -> columns.rows().size() > 1)
-                .map(columns ->
-                        new RowTable(
-                                columns.heads(),
-                                PageData.first(columns.rows(), MAX_ROWS).stream()
-                                        .map(row ->
-                                                row.stream()
-                                                        .map(cell ->
-                                                                Descriptions.cut(
-                                                                        cell, MAX_SERIAL_CELL))
-                                                        .toList())
-                                        .toList(),
-                                Math.max(0, columns.rows().size() - MAX_ROWS)))
-                .or(() -> of(FindingCard.evidence(run)));
-    }
 
     static Optional<RowTable> of(Evidence evidence) {
         OffendingRows offending = evidence.rows();

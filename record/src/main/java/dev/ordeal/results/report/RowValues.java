@@ -2,7 +2,7 @@ package dev.ordeal.results.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -53,6 +53,11 @@ record RowValues(List<Cell> cells) {
         return new RowValues(cells);
     }
 
+    /// The values that a statement assigns or compares.
+    static RowValues ofStatement(String text) {
+        return new RowValues(List.copyOf(assignments(text)));
+    }
+
     private static void addCells(String column, JsonNode node, List<Cell> cells) {
         if (node.isObject()) {
             node.properties()
@@ -88,7 +93,7 @@ record RowValues(List<Cell> cells) {
     }
 
     private static Set<Cell> assignments(String text) {
-        Set<Cell> cells = new HashSet<>();
+        Set<Cell> cells = new LinkedHashSet<>();
         for (Matcher match = ASSIGNMENT.matcher(text); match.find(); ) {
             for (int group = 2; group <= match.groupCount(); group++) {
                 if (match.group(group) != null) {

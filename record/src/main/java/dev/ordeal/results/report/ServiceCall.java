@@ -24,6 +24,8 @@ record ServiceCall(
         int operation,
         boolean isGuess,
         @Nullable Span span) {
+    private static final long SLOW_NANOS = 400_000_000;
+
     record Connection(String from, int fromPort, String to) {}
 
     /// @param receivedNanos [Operation#NEVER] if it did not reach the caller
@@ -89,6 +91,10 @@ record ServiceCall(
     /// False also if the decoder gave up before the response.
     boolean isUnanswered() {
         return answeredNanos() == Operation.NEVER && !is(exchange -> !exchange.isDecoded());
+    }
+
+    boolean isSlow() {
+        return lastNanos() - sentNanos >= SLOW_NANOS;
     }
 
     boolean isToDisk() {

@@ -3,6 +3,7 @@ package dev.ordeal.results.report;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.Mentions;
+import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.trace.Span;
 import java.util.ArrayList;
@@ -59,6 +60,16 @@ final class ServiceCalls {
                                 .filter(span -> span.exchange().isNoise())
                                 .map(ServiceCall::of))
                 .sorted(RequestLane.AS_SENT)
+                .toList();
+    }
+
+    /// A service that polls gets the same response again and again, long after anything has happened.
+    static List<ServiceCall> withoutRepeatedReads(List<ServiceCall> calls) {
+        Set<List<?>> seen = new HashSet<>();
+        return calls.stream()
+                .filter(call ->
+                        !call.is(RecordedExchange::isRead)
+                                || seen.add(List.of(call.operation(), call.from(), call.text())))
                 .toList();
     }
 

@@ -81,6 +81,11 @@ record Timeline(
             return List.of("kill", "power", "stop").contains(kind);
         }
 
+        /// Whether one end of a connection does not learn that the other is gone.
+        boolean dropsSilently() {
+            return variant.startsWith("silent") || variant.startsWith("forget");
+        }
+
         /// Whether it only delays one request, so that another one can overtake it.
         @JsonIgnore
         boolean isDelayOfOneCall() {

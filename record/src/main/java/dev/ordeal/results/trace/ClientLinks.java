@@ -69,13 +69,13 @@ final class ClientLinks {
     }
 
     private final History history;
-    private final long timeoutNanos;
+    private final OperationEnds ends;
     private final List<Open> open = new ArrayList<>();
     private int next;
 
     ClientLinks(History history, long timeoutNanos) {
         this.history = history;
-        this.timeoutNanos = timeoutNanos;
+        ends = new OperationEnds(history, timeoutNanos);
     }
 
     /// Call it for the requests of clients, in the order in which they were sent.
@@ -83,7 +83,7 @@ final class ClientLinks {
         while (next < history.size() && history.invokedNanos(next) <= request.sentNanos()) {
             open.add(new Open(history.operation(next++)));
         }
-        open.removeIf(each -> end(each.operation) < request.sentNanos());
+        open.removeIf(each -> ends.of(each.operation) < request.sentNanos());
         Values values = Values.of(request);
         long done = Objects.requireNonNullElse(request.receivedNanos(), request.sentNanos());
         List<Open> ranked =
@@ -110,11 +110,5 @@ final class ClientLinks {
                         < CLEAR_LEAD;
         best.last = request;
         return Optional.of(new Link(best.operation.index(), isGuess));
-    }
-
-    private long end(Operation operation) {
-        return operation.returnedNanos() == Operation.NEVER
-                ? operation.invokedNanos() + timeoutNanos
-                : operation.returnedNanos();
     }
 }

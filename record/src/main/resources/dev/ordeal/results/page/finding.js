@@ -26,10 +26,11 @@ const finding = (() => {
 
   /** The operations side by side, with time from top to bottom. */
   function requests({ lanes, rows, notes }) {
+    const mostAreGuesses = 2 * rows.filter((row) => row.guess && !row.folded).length > rows.filter((row) => !row.folded).length;
     const label = (row) => (row.label ? el("b", { class: "label" }, row.label) : null);
     const call = (row) => el("details", {},
       el("summary", {},
-        el("span", { class: "hint" }, el("span", { class: "lane" }, lanes.length > 1 && row.lane >= 0 ? lanes[row.lane].split(" ")[0] + " " : null), row.route, row.guess ? el("i", {}, " (guess)") : null), " ",
+        el("span", { class: "hint" }, el("span", { class: "lane" }, lanes.length > 1 && row.lane >= 0 ? lanes[row.lane].split(" ")[0] + " " : null), row.route, row.guess && !mostAreGuesses ? el("i", {}, " (guess)") : null), " ",
         el("code", {}, row.text), " ", row.response ? el("code", { class: "response" }, "⇒ " + row.response) : null, label(row)),
       el("pre", {}, row.whole));
     const cells = (row) => row.lane < 0
@@ -41,7 +42,7 @@ const finding = (() => {
     const unfold = el("input", { type: "checkbox" });
     unfold.addEventListener("change", () => folded.forEach((line) => { line.hidden = !unfold.checked; }));
     const hints = [rows.some((row) => row.inWindow) && "The bar at the left is the window.", "Click a call for its full text.",
-      rows.some((row) => row.guess) && "A guess is matched to its operation by values and times.", ...notes];
+      mostAreGuesses ? "Most calls were matched to their operations by values and times, which may be wrong." : rows.some((row) => row.guess) && "A guess is matched to its operation by values and times.", ...notes];
     return el("div", {},
       el("table", { class: "requests" },
         el("thead", {}, el("tr", {}, el("th", { scope: "col", class: "time" }, "Time"), lanes.map((title) => el("th", { scope: "col" }, title)))),

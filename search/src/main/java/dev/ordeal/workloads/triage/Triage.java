@@ -369,7 +369,13 @@ public final class Triage {
                 shrunk.scenario(),
                 shrunk.violation().bug(),
                 "shrunk-",
-                run -> cause.ifPresent(tested -> tested.write(run)));
+                run -> {
+                    new TriageNotes(
+                                    shrunk.end() == Shrunk.End.MINIMAL,
+                                    TriageNotes.NONE.whyNotBranched())
+                            .write(run);
+                    cause.ifPresent(tested -> tested.write(run));
+                });
     }
 
     /// Only records a shrunk plan; empty if that run does not show the bug.

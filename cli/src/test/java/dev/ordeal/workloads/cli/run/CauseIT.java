@@ -64,9 +64,55 @@ final class CauseIT {
                 .containsSubsequence(
                         "web → store: GET /k101 ⇒",
                         "the window opens after this",
+                        "which was held back",
                         "web → store: PUT /k101",
-                        "the window closes with this",
+                        "web → store: PUT /k101",
+                        "held back until here; the window closes with this",
                         "curl -g -X POST");
+    }
+
+    @Test
+    void aRaceOfOnlyTheFirstRequestsGetsANewSystemForEachVariant() throws IOException {
+        assertThat(
+                        shrink(
+                                Lists.in(directory, "cold-race"),
+                                struck("hold message", "web", "call PUT *")))
+                .containsPattern(
+                        "It fails if a second `add` runs after `GET /\\S+` and before `PUT /\\S+` of the first. Earlier or later, it does not.")
+                .contains("with the fault earlier 0 of 1; with the fault later 0 of 1");
+    }
+
+    @Test
+    void aWindowMayLieBetweenDiskCalls() throws IOException {
+        Episode episode =
+                struck("kill one:store", "store", "write lists").withBefore(List.of(add(1)));
+
+        assertThat(shrink(Lists.in(directory, "rewrites"), episode))
+                .contains(
+                        "It fails if store is killed after `rename backup` and before `write lists` of `add`. Earlier or later, it does not.");
+        assertThat(directory.resolve("results/latest/finding.md"))
+                .content()
+                .containsSubsequence(
+                        "store → disk: rename to backup  ◀ the window opens after this",
+                        "store was killed",
+                        "a healthy request goes on with write lists")
+                .as("the probes of the recovery are not requests of the operation")
+                .containsOnlyOnce("curl -g -X POST");
+    }
+
+    @Test
+    void aCrashThatNeedsNoRequestIsTestedToo() throws IOException {
+        Strike kill = new Strike(0, SECOND, SECOND / 1_000, Faults.named("kill one:store"), 1);
+        Episode idle =
+                Episode.of("test", "k")
+                        .withDisruption(new Disruption(kill, 0, false))
+                        .withReads(2 * SECOND, List.of());
+
+        assertThat(shrink(Lists.in(directory, "exits"), idle))
+                .contains("It fails if store is killed, even while no request is running.");
+        assertThat(directory.resolve("results/latest/finding.md"))
+                .content()
+                .containsSubsequence("worker → store: GET /jobs ⇒ no response", "store was killed");
     }
 
     @Test

@@ -45,6 +45,10 @@ final class SerialSearchIT {
 
         assertThat(service.ordeal(1, EXPLORE + "--tries 8"))
                 .contains(sentence, "HTTP 200 and HTTP 409", "accept: {redeem + redeem: answers}");
+        assertThat(directory.resolve("results/latest/finding.md"))
+                .content()
+                .contains("It fails if a second `redeem` runs while the first is held up before")
+                .containsOnlyOnce("── a thread of api was stalled");
         assertThat(service.ordeal(1, "check DIR/results/latest")).contains(sentence);
         service.ordeal(0, "keep DIR/results/latest DIR/kept.json");
         renameDatabase();

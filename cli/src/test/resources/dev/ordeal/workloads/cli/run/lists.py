@@ -1,6 +1,7 @@
 """lists.py ROLE DATA BUG: a web service that keeps lists in a store, and a worker that mails each new element.
 
-Its bugs: race (a list is read, changed and written), no-sync, gives-up (the worker stops at its first error), spins (it starts a
+Its bugs: race (a list is read, changed and written), cold-race (only until web has written the list of a fresh key), no-sync, rewrites (the
+store moves its file away, and writes a new one), gives-up (the worker stops at its first error), exits and spins (it ends or starts a
 busy loop then), and fixed-keys.
 """
 import json, os, queue, sys, threading, time, urllib.request
@@ -10,6 +11,7 @@ role, data, bug = sys.argv[1:4]
 lists: dict[str, list[str]] = {}
 jobs: queue.Queue[str] = queue.Queue()
 lock = threading.Lock()
+is_warm = threading.Event()
 opener = urllib.request.OpenerDirector()
 opener.add_handler(urllib.request.HTTPHandler())
 
@@ -18,6 +20,14 @@ def call(method: str, url: str, body: object = None) -> list[str]:
     request = urllib.request.Request(url, None if body is None else json.dumps(body).encode(), method=method)
     with opener.open(request, timeout=8) as response:
         return json.load(response)
+
+
+def rewrite() -> None:
+    global log
+    os.close(log)
+    os.rename(data + "/lists", data + "/backup")
+    log = os.open(data + "/lists", os.O_RDWR | os.O_CREAT | os.O_APPEND)
+    os.write(log, "".join(json.dumps(entry) + "\n" for entry in lists.items()).encode())
 
 
 def store(method: str, key: str, body: list[str]) -> tuple[int, list[str]]:
@@ -31,6 +41,8 @@ def store(method: str, key: str, body: list[str]) -> tuple[int, list[str]]:
     elif method != "GET":
         with lock:
             lists[key] = body if method == "PUT" else lists.get(key, []) + body
+            if bug == "rewrites":
+                rewrite()
             os.write(log, json.dumps([key, lists[key]]).encode() + b"\n")
             if bug != "no-sync":
                 os.fsync(log)
@@ -43,8 +55,10 @@ def web(method: str, key: str, body: list[str]) -> tuple[int, list[str]]:
     url = "http://store:7000/" + key
     if method == "GET":
         return 200, call("GET", url)
-    if bug == "race":
+    if bug == "race" or (bug == "cold-race" and not is_warm.is_set()):
         call("PUT", url, call("GET", url) + body)
+        if len(key) > 3:
+            is_warm.set()
     else:
         call("POST", url, body)
     call("POST", "http://store:7000/jobs", body)
@@ -81,6 +95,8 @@ while role == "worker":
         for job in call("GET", "http://store:7000/jobs"):
             call("POST", "http://mail.example/send", [job])
     except (OSError, ValueError, urllib.request.http.client.HTTPException):
+        if bug == "exits":
+            raise
         if bug == "spins":
             threading.Thread(target=spin).start()
         time.sleep(86400 if bug == "gives-up" else 1)

@@ -95,15 +95,7 @@ public final class CauseExperiments {
 
     private TestedCause run() {
         try {
-            Optional<TestedCause> tested = experiment(GAPS_PER_TRY);
-            return tested.isPresent()
-                    ? tested.get()
-                    : experiment(1)
-                            .orElseGet(() ->
-                                    result(
-                                            certain,
-                                            null,
-                                            "the unchanged episode did not fail again"));
+            return experiment();
         } catch (NoVerdictException e) {
             return result(certain, null, String.valueOf(e.getMessage()));
         }
@@ -114,9 +106,7 @@ public final class CauseExperiments {
         return new TestedCause(trials.check(), operations, experiments, window, unfinished);
     }
 
-    /// Empty if the unchanged episode did not fail afterwards.
-    private Optional<TestedCause> experiment(int perTry) throws NoVerdictException {
-        boolean sharesTries = perTry > 1;
+    private TestedCause experiment() throws NoVerdictException {
         Episode withoutFault = episode.withDisruption(null);
         boolean isMovable = strike.trigger() != null && episode.first() != null;
         List<Episode> controls =
@@ -130,32 +120,47 @@ public final class CauseExperiments {
         if (!healthy.failed() && !healthy.hasTested(0)) {
             throw new NoVerdictException("the episode did not run to its end without its fault");
         }
-        if (sharesTries) {
-            certain.add(counted(Change.WITHOUT_FAULT, healthy));
-        }
+        certain.add(counted(Change.WITHOUT_FAULT, healthy));
         if (healthy.failed()) {
-            return Optional.of(result(certain, null, ""));
+            return result(certain, null, "");
         }
-        if (sharesTries && episode.first() != null && !episode.during().isEmpty()) {
+        if (episode.first() != null && !episode.during().isEmpty()) {
             Trials.Result alone = trials.run(List.of(episode.withDuring(List.of())));
             if (alone.failed() || alone.hasTested(0)) {
                 certain.add(counted(Change.WITHOUT_SECOND_REQUEST, alone));
             }
         }
         if (!isMovable) {
-            return Optional.of(result(certain, null, ""));
+            return result(certain, null, "");
         }
+        Optional<Gaps> ofWarmSystem = gaps(healthy.outcome(), 1);
+        Optional<TestedCause> tested =
+                ofWarmSystem.isPresent()
+                        ? findWindow(ofWarmSystem.get(), GAPS_PER_TRY)
+                        : Optional.empty();
+        return tested.isPresent() ? tested.get() : findWindowInNewSystems();
+    }
+
+    /// The first request after a start may make other calls than later ones, or be the only one that can fail.
+    private TestedCause findWindowInNewSystems() throws NoVerdictException {
         Gaps gaps =
-                gaps(healthy.outcome())
+                gaps(trials.run(List.of(firstRequestAlone())).outcome(), 0)
                         .orElseThrow(() ->
                                 new NoVerdictException(
                                         "the event of the fault does not come in every run"));
+        return findWindow(gaps, 1)
+                .orElseThrow(
+                        () -> new NoVerdictException("the unchanged episode did not fail again"));
+    }
+
+    /// Empty if the unchanged episode did not fail afterwards.
+    private Optional<TestedCause> findWindow(Gaps gaps, int perTry) throws NoVerdictException {
         Edge.Probe probe = group -> passed(gaps, group);
         Edge earlier = Edge.find(gaps.earlier(), perTry, probe);
         Edge later = Edge.find(gaps.later(), perTry, probe);
 
         List<Episode> passed =
-                sharesTries
+                perTry > 1
                         ? moved(
                                 gaps,
                                 (earlier.passed().size() > later.passed().size() ? earlier : later)
@@ -205,11 +210,11 @@ public final class CauseExperiments {
                 .stream().map(NodeId::name).toList();
     }
 
-    /// @param healthy of a try whose second episode is [#firstRequestAlone]
-    private Optional<Gaps> gaps(Outcome healthy) {
+    /// @param healthy of a try that has [#firstRequestAlone] at this place
+    private Optional<Gaps> gaps(Outcome healthy, int place) {
         List<String> nodes = struckNodes();
         return EpisodeRecord.allIn(healthy.history()).stream()
-                .skip(1)
+                .skip(place)
                 .findFirst()
                 .flatMap(alone -> {
                     List<Event> events =

@@ -1,0 +1,140 @@
+package dev.ordeal.results.report;
+
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.results.record.RecordedExchange;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Shortens a call and its response for a row of [RequestLanes].
+///
+/// @param keyCalls those on which the page puts its emphasis. Of a wide row, it shows the columns that they set
+record CallTexts(ReportedRun run, Damage damage, List<ServiceCall> keyCalls) {
+    static final int MAX_REQUEST = 110;
+    private static final int MAX_RESPONSE = 50;
+
+    /// What a client got is often the damage itself.
+    private static final int MAX_RESPONSE_TO_CLIENT = 80;
+
+    private static final Pattern UPDATE = Pattern.compile("(?is)update .*? set (.*)( where .*)");
+
+    String request(ServiceCall call, List<ServiceCall> ofLane) {
+        String brief = call.brief(MAX_REQUEST);
+        if (brief.equals(call.brief(Integer.MAX_VALUE))) {
+            return brief;
+        }
+        if (call.name().matches("(?i)(insert|replace) .*")) {
+            return ofInsert(call, ofLane, brief);
+        }
+        return keyCalls.contains(call) ? ofUpdate(call, brief) : brief;
+    }
+
+    /// A long UPDATE is reduced to the columns about which the key calls disagree.
+    private String ofUpdate(ServiceCall call, String brief) {
+        Matcher parts = UPDATE.matcher(call.brief(Integer.MAX_VALUE));
+        Set<String> columns = contestedColumns(call.target());
+        List<RowValues.Cell> all = assignments(call);
+        List<RowValues.Cell> shown =
+                all.stream().filter(cell -> columns.contains(cell.column())).toList();
+        // An expression would lose its meaning.
+        if (!parts.matches() || shown.isEmpty() || parts.group(1).matches("(?s).*[(+*/].*")) {
+            return brief;
+        }
+        return "%s SET %s%s%s"
+                .formatted(
+                        call.name(),
+                        Descriptions.cut(joined(shown, " = "), MAX_REQUEST),
+                        shown.size() < all.size()
+                                ? " and "
+                                        + Descriptions.plural(
+                                                all.size() - shown.size(), "more column")
+                                : "",
+                        Descriptions.cut(parts.group(2), MAX_RESPONSE));
+    }
+
+    private static List<RowValues.Cell> assignments(ServiceCall call) {
+        Matcher parts = UPDATE.matcher(call.brief(Integer.MAX_VALUE));
+        return parts.matches() ? RowValues.ofStatement(parts.group(1)).cells() : List.of();
+    }
+
+    /// The columns of a table that the key calls set, except those that they all set alike, unless that leaves none.
+    private Set<String> contestedColumns(String target) {
+        List<List<RowValues.Cell>> updates =
+                keyCalls.stream()
+                        .filter(call -> call.target().equals(target))
+                        .map(CallTexts::assignments)
+                        .toList();
+        List<RowValues.Cell> all = updates.stream().flatMap(List::stream).toList();
+        List<RowValues.Cell> contested =
+                all.stream()
+                        .filter(cell -> !updates.stream().allMatch(cells -> cells.contains(cell)))
+                        .toList();
+        return (contested.isEmpty() ? all : contested)
+                .stream().map(RowValues.Cell::column).collect(Collectors.toSet());
+    }
+
+    private static String joined(List<RowValues.Cell> cells, String sign) {
+        return cells.stream()
+                .map(cell -> cell.column() + sign + cell.value())
+                .collect(Collectors.joining(", "));
+    }
+
+    /// A long INSERT is reduced to the values of the damage, or else to those that its request had looked for in that table.
+    private String ofInsert(ServiceCall call, List<ServiceCall> ofLane, String brief) {
+        List<RowValues> wanted =
+                damage.rows().isEmpty()
+                        ? ofLane.reversed().stream()
+                                .filter(read ->
+                                        read.is(RecordedExchange::isRead)
+                                                && read.sentNanos() < call.sentNanos()
+                                                && read.target().equals(call.target()))
+                                .limit(1)
+                                .map(read -> RowValues.ofStatement(read.request()))
+                                .toList()
+                        : damage.rows().stream().map(RowValues::of).toList();
+        String values =
+                wanted.stream()
+                        .flatMap(row -> row.assignedIn(call.request()).stream())
+                        .distinct()
+                        .map(cell -> cell.column() + " = " + cell.value())
+                        .collect(Collectors.joining(", "));
+        return values.isEmpty()
+                ? brief
+                : Descriptions.cut(call.name() + " … " + values, MAX_REQUEST);
+    }
+
+    /// What a read of one wide row got in the columns that the key calls set.
+    private Optional<String> contestedValues(ServiceCall call) {
+        if (!call.is(exchange -> exchange.isSql() && exchange.isRead())
+                || call.response().length() <= MAX_RESPONSE) {
+            return Optional.empty();
+        }
+        Set<String> columns = contestedColumns(call.target());
+        List<RowValues.Cell> cells =
+                RowValues.ofStatement(call.response()).cells().stream()
+                        .filter(cell -> columns.contains(cell.column()))
+                        .toList();
+        return cells.isEmpty()
+                ? Optional.empty()
+                : Optional.of("… " + Descriptions.cut(joined(cells, "="), MAX_RESPONSE_TO_CLIENT));
+    }
+
+    /// Empty for a disk call.
+    String response(ServiceCall call) {
+        int max = run.isFromClient(call) ? MAX_RESPONSE_TO_CLIENT : MAX_RESPONSE;
+        if (call.reply() == null) {
+            return call.decoded()
+                    .map(exchange -> exchange.briefResponse(max))
+                    .orElse("no response");
+        }
+        long took = call.lastNanos() - call.sentNanos();
+        return contestedValues(call)
+                        .or(() -> call.decoded().map(exchange -> exchange.briefResponse(max)))
+                        .orElseGet(() -> Descriptions.cut(call.response(), max))
+                + (call.isSlow() ? " (after " + Descriptions.span(took) + ")" : "")
+                + (call.answeredNanos() == Operation.NEVER ? " (never received)" : "");
+    }
+}
