@@ -20,6 +20,7 @@ final class CallWeights {
     private static final int READS_PER_KEY = 2;
 
     private static final int WRITES_PER_COMMIT = 3;
+    private static final int MAX_KEY_WRITES = 6;
 
     /// From the most important to the least.
     enum Weight {
@@ -31,7 +32,7 @@ final class CallWeights {
         FRAME,
         WRITE,
         READ,
-        /// The commands of a job queue, repeated reads, and requests that a proxy passes on.
+        /// The commands of a job queue, repeated reads and writes, and requests that a proxy passes on.
         BOOKKEEPING
     }
 
@@ -58,6 +59,9 @@ final class CallWeights {
                                 : Weight.BOOKKEEPING);
             }
         }
+        if (damage.writes().size() > MAX_KEY_WRITES) {
+            demoteRunsOfWrites(damage.writes());
+        }
         if (lanes.size() > 1 && damage.rows().isEmpty()) {
             lanes.forEach(this::promoteRace);
         }
@@ -81,6 +85,23 @@ final class CallWeights {
 
     int size() {
         return weights.size();
+    }
+
+    /// Of many writes, this keeps the first, and those on both sides of the first changes from one writer to another.
+    private void demoteRunsOfWrites(List<ServiceCall> writes) {
+        Set<ServiceCall> kept = new HashSet<>(marked);
+        kept.add(writes.getFirst());
+        for (int i = 1; i < writes.size() && kept.size() < MAX_KEY_WRITES; i++) {
+            ServiceCall earlier = writes.get(i - 1);
+            ServiceCall later = writes.get(i);
+            if (!earlier.from().equals(later.from()) || earlier.operation() != later.operation()) {
+                kept.addAll(List.of(earlier, later));
+            }
+        }
+        kept.add(writes.getLast());
+        writes.stream()
+                .filter(write -> !kept.contains(write))
+                .forEach(write -> weights.replace(write, Weight.BOOKKEEPING));
     }
 
     /// Without rows, no values tell which calls matter. Then each request shows its counterpart of the marked calls, and what it had read

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// A column of [RequestLanes]: the calls that were made for one operation or on one connection.
+/// A column of [RequestLanes]: the calls that were made for one operation, on one connection or by one node.
 ///
 /// @param name short, for a terminal; empty if the calls are those of a service
 /// @param sinceNanos when its operation began, or else its first call
@@ -33,8 +33,17 @@ record RequestLane(String name, String heading, long sinceNanos, List<ServiceCal
         Map<Object, List<ServiceCall>> byOwner = new LinkedHashMap<>();
         operations.forEach(operation -> byOwner.put(operation.index(), new ArrayList<>()));
         Set<ServiceCall> placed = new HashSet<>();
+        // A job that takes a connection from a pool for each write would fill all lanes.
+        boolean hasFewConnections =
+                damage.writes().stream()
+                                .filter(write -> write.operation() < 0)
+                                .map(ServiceCall::connection)
+                                .distinct()
+                                .count()
+                        < MAX_LANES;
         for (ServiceCall write : damage.writes()) {
-            Object owner = write.operation() < 0 ? write.connection() : write.operation();
+            Object writer = hasFewConnections ? write.connection() : write.from();
+            Object owner = write.operation() < 0 ? writer : write.operation();
             transaction(write, run.calls()).stream()
                     .filter(placed::add)
                     .forEach(byOwner.computeIfAbsent(owner, first -> new ArrayList<>())::add);
@@ -89,6 +98,10 @@ record RequestLane(String name, String heading, long sinceNanos, List<ServiceCal
                                     what.length() > MAX_HEADING ? what.split(" → ", 2)[0] : what,
                                     Descriptions.outcome(operation));
             return new RequestLane("#" + index, heading, operation.invokedNanos(), calls);
+        }
+        if (owner instanceof String node) {
+            return new RequestLane(
+                    node, node + " in the background", calls.getFirst().sentNanos(), calls);
         }
         ServiceCall.Connection connection = calls.getFirst().connection();
         String name = connection.from() + ":" + connection.fromPort();

@@ -91,6 +91,30 @@ final class RequestLanesTest {
     }
 
     @Test
+    void aWideRowShowsTheColumnsAboutWhichTheRequestsDisagree() throws IOException {
+        String rest =
+                ", venue = 'the old town hall by the river', capacity = 1200, notes = 'doors open at seven'";
+        String update = "UPDATE event SET name = '%s'" + rest + ", closed = %s WHERE id = 7";
+        TracedRun run = new TracedRun(1, 2).withFault("hold message", 17, 45);
+        run.query(
+                12,
+                14,
+                "web",
+                1,
+                "SELECT event",
+                "name=a" + rest.replace(" = ", "=") + ", closed=0");
+        run.heldQuery(17, 46, 1, update.formatted("b", 0), "UPDATE 1");
+        run.query(26, 30, "web", 2, update.formatted("a", 1), "UPDATE 1");
+
+        assertThat(String.join("\n", lanes(run).lines(10)))
+                .containsSubsequence(
+                        "#0 web → db: SELECT event ⇒ … name=a, closed=0",
+                        "#0 sent UPDATE event, which was held back",
+                        "#1 web → db: UPDATE event SET name = a, closed = 1 and 3 more columns WHERE id = 7",
+                        "#0 web → db: UPDATE event SET name = b, closed = 0 and 3 more columns WHERE id = 7");
+    }
+
+    @Test
     void aDamagedFileHasNoLanes() throws IOException {
         TracedRun run = new TracedRun(1, 2).withRace(1, 2, "UPDATE 1");
         run.lines.add("{\"sent\":");

@@ -66,6 +66,12 @@ final class TracedRun {
         exchange(sent, received, from, thread, "db", 50, request, response);
     }
 
+    /// A query of `web` that the database reads late.
+    void heldQuery(long sent, long read, int thread, String request, String response) {
+        query(sent, read + 4, "web", thread, request, response);
+        lines.add(lines.removeLast().replace("\"read\":" + (sent + 1), "\"read\":" + read));
+    }
+
     /// A publish without confirms, as the recorder writes it.
     void publish(long sent, int thread, boolean isRead) {
         ObjectNode line = StoredJson.JSON.createObjectNode();
@@ -156,8 +162,7 @@ final class TracedRun {
         run.query(12, 14, "web", 1, "SELECT seats WHERE event = '" + event + "'", "max=2");
         run.query(22, 25, "web", 2, "SELECT seats WHERE event = '" + event + "'", "max=2");
         String insert = "INSERT seats (event, seat) VALUES ('" + event + "', 3)";
-        run.query(17, 50, "web", 1, insert, "INSERT 1");
-        run.lines.add(run.lines.removeLast().replace("\"read\":18", "\"read\":46"));
+        run.heldQuery(17, 46, 1, insert, "INSERT 1");
         run.query(26, 30, "web", 2, insert, "INSERT 1");
         for (int i = 0; i < 10; i++) {
             run.query(

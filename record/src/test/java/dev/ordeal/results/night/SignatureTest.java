@@ -1,0 +1,24 @@
+package dev.ordeal.results.night;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class SignatureTest {
+    private final Signature signature =
+            Signature.of("store", "register", "stale read", "needs a crash", List.of("db"));
+
+    @Test
+    void aTitleNamesTheAnomalyAsTheSentenceOfItsFindingDoes() {
+        assertThat(signature.titleFor("lost write of k1: n2 read absent"))
+                .isEqualTo("store: register: lost write, needs a crash of db");
+        assertThat(signature.titleFor("stale read of k1: n2 read absent"))
+                .isEqualTo(signature.title());
+    }
+
+    @Test
+    void aTitleCanLeaveOutWhatWasNotTested() {
+        assertThat(signature.titleWithoutFaults()).isEqualTo("store: register: stale read");
+    }
+}
