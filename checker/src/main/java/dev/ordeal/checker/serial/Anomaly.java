@@ -9,6 +9,7 @@ import dev.ordeal.checker.Judgement;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A result of a pair that no serial order has. It is identified by its pair and its field.
@@ -69,6 +70,21 @@ public record Anomaly(
 
     public String sentence() {
         List<String> cells = rows.getFirst().cells();
+        int matching = cells.indexOf(cells.get(2));
+        Optional<Row> contradicting =
+                rows.stream()
+                        .filter(row -> !row.cells.get(matching).equals(row.cells.get(2)))
+                        .findFirst();
+        if (contradicting.isPresent()) {
+            return "%s: after %s, %s is %s and %s is %s, but serial requests never give both"
+                    .formatted(
+                            kind.words(),
+                            pair,
+                            field,
+                            cells.get(2),
+                            contradicting.get().field,
+                            contradicting.get().cells.get(2));
+        }
         String serial =
                 cells.get(0).equals(cells.get(1))
                         ? cells.get(0)

@@ -192,7 +192,10 @@ final class Mismatch {
 
     private String cell(State column, Field field) {
         if (field.aspect() == Aspect.LENGTH) {
-            return "a list of " + column.length(field);
+            int lists = column.at(field).size();
+            return lists > 1
+                    ? "%s elements in %s lists".formatted(column.length(field), lists)
+                    : "a list of " + column.length(field);
         }
         List<String> values = column.at(field);
         if (values.isEmpty()) {

@@ -165,6 +165,30 @@ final class SerialCheckTest {
     }
 
     @Test
+    void aMixtureOfBothOrdersIsToldWithTwoFields() {
+        List<Anomaly.Row> rows =
+                List.of(
+                        new Anomaly.Row("item/body", List.of("b", "a", "b")),
+                        new Anomaly.Row("item/note", List.of("b", "a", "b")),
+                        new Anomaly.Row("item/title", List.of("b", "a", "a")));
+        Anomaly anomaly =
+                new Anomaly(
+                        "edit + edit",
+                        "item/body",
+                        Anomaly.Kind.WRONG_STATE,
+                        true,
+                        List.of(),
+                        "",
+                        List.of(),
+                        List.of(),
+                        rows);
+
+        assertThat(anomaly.sentence())
+                .endsWith(
+                        "item/body is b and item/title is a, but serial requests never give both");
+    }
+
+    @Test
     void valuesInTheWrongRowsAreAnAnomaly() {
         serial =
                 done ->
