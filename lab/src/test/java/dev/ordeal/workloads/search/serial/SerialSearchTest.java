@@ -235,6 +235,13 @@ final class SerialSearchTest {
     }
 
     @Test
+    void eachShardGetsSomePairsOfARequestWithItself() {
+        assertThat(Stream.of("add", "buy", "close", "edit", "like", "move", "pay", "tag"))
+                .map(name -> SerialSearch.shardOf(SerialCheck.pairName(name, name), 2))
+                .contains(0, 1);
+    }
+
+    @Test
     void shardsShareThePairs() throws IOException {
         isOwnPair = LIKES::equals;
         SerialSummary first = search();

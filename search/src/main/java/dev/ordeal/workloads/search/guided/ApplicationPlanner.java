@@ -123,9 +123,7 @@ final class ApplicationPlanner {
                         ? new SerialSearch(
                                 space.base(),
                                 faults,
-                                pair ->
-                                        Math.floorMod(pair.hashCode(), share.shards())
-                                                == share.shard())
+                                pair -> SerialSearch.shardOf(pair, share.shards()) == share.shard())
                         : null;
         // The serial check has a survey of its own, and its races need no other.
         assignments.add(

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,6 +70,11 @@ public final class SerialSearch {
         if (!survey.isOver()) {
             ready.add(new Assignment(Stage.SURVEY, survey.planned, List.of()));
         }
+    }
+
+    /// From 0. The hash is mixed, because it is odd for the name of every request's pair with itself.
+    public static int shardOf(String pair, int shards) {
+        return new SplittableRandom(pair.hashCode()).nextInt(shards);
     }
 
     /// Whether it has races or confirmations to hand out, now or after the tries that are running. These come before other faults.
