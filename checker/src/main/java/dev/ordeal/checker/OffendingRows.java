@@ -7,7 +7,7 @@ import java.util.List;
 ///
 /// @param expected what the check demands, such as `no rows`
 /// @param seen what it got, without the rows: `the query found 2 rows`
-/// @param first the first few rows, each as a JSON text
+/// @param first the first few rows, each as a JSON text; none if a row is missing
 /// @param count the number of all of them
 @Internal
 public record OffendingRows(String expected, String seen, List<String> first, int count) {

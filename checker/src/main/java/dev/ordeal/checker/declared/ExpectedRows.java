@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -184,22 +185,25 @@ final class ExpectedRows {
     }
 
     private static void reportLost(Lookup lookup, Inspection.Answer answer, Inspection inspection) {
-        inspection.missing(
-                "lost",
-                () -> lookup.text() + " was acknowledged" + absence(lookup, answer, inspection),
-                () -> Stream.of(lookup.call(), answer.read()));
-    }
-
-    private static String absence(Lookup lookup, Inspection.Answer answer, Inspection inspection) {
+        String acknowledged = lookup.text() + " was acknowledged";
+        Supplier<Stream<Operation>> operations = () -> Stream.of(lookup.call(), answer.read());
         if (inspection.hasPassedEarlier()
                 || inspection
                         .earlierAnswers(lookup.read())
                         .anyMatch(earlier -> !lookup.rowsIn(earlier).isEmpty())) {
-            return " and found at first, but is gone at a later read" + Inspection.IF_ROWS_EXPIRE;
+            String gone = " and found at first, but is gone at a later read";
+            inspection.missing(
+                    "lost", () -> acknowledged + gone + Inspection.IF_ROWS_EXPIRE, operations);
+        } else if (answer.rows().isEmpty()) {
+            inspection.missing("lost", () -> acknowledged + ", but was not found", operations);
+        } else {
+            String seen = acknowledged + ", but has no matching row";
+            inspection.missing(
+                    "lost",
+                    () -> seen + " in " + Cells.shown(answer.rows()),
+                    OffendingRows.of("a matching row", seen, List.of()),
+                    operations);
         }
-        return answer.rows().isEmpty()
-                ? ", but was not found"
-                : ", but has no matching row in " + Cells.shown(answer.rows());
     }
 
     private static void expectNoRow(Lookup lookup, Inspection inspection) {

@@ -252,6 +252,7 @@ final class DamageTracer {
         Stream<Operation> quoted =
                 run.history().operations().stream()
                         .filter(operation -> !isFinalRead(operation) && violation.quotes(operation))
+                        .filter(this::mayHaveReplacedLostRow)
                         .limit(MAX_OPERATIONS - 1);
         List<Operation> named =
                 Stream.concat(quoted, violation.withWriters().stream())
@@ -271,6 +272,17 @@ final class DamageTracer {
                         .toList();
         return Optional.of(
                 touching(withInterruptedSave(withOverlapping(operations)), false, List.of()));
+    }
+
+    /// The sentence about a lost row also quotes the rows that are there. Their operations matter only if they may have run meanwhile.
+    private boolean mayHaveReplacedLostRow(Operation quoted) {
+        if (!violation.evidence().kind().equals("lost") || violation.operations.isEmpty()) {
+            return true;
+        }
+        Operation lost = violation.operations.getFirst();
+        return quoted.invokedNanos() <= run.endOf(lost)
+                && quoted.returnedNanos() >= lost.invokedNanos()
+                && Objects.equals(quoted.key(), lost.key());
     }
 
     /// Adds the other operation of a race: the only one that ran meanwhile, if nothing worse than the delay of a call happened to them.

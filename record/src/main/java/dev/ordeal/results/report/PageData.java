@@ -144,7 +144,10 @@ final class PageData {
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("kind", piece.kind());
         // The first screen has the rows of the first piece.
-        boolean hasTable = run.cause().isPresent() && piece.equals(FindingCard.evidence(run));
+        boolean hasTable =
+                run.cause().isPresent()
+                        && piece.equals(FindingCard.evidence(run))
+                        && RowTable.of(piece).isPresent();
         shown.put("sentence", hasTable ? FindingCard.sentence(finding, piece) : piece.sentence());
         shown.put("operations", operations);
         // A cycle of transactions has steps, which say nothing without all of its operations.

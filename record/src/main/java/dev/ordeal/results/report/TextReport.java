@@ -90,7 +90,8 @@ public final class TextReport {
         run.cause()
                 .ifPresent(cause ->
                         report.part(
-                                "What it took", cause.lines().stream().map("  "::concat).toList()));
+                                cause.claim().isEmpty() ? "What it took" : "Tested cause",
+                                cause.lines().stream().map("  "::concat).toList()));
         report.evidence(judgement);
         run.telling().ifPresent(story -> report.part("What happened", story.course()));
         run.diagram(MAX_MESSAGES).ifPresent(report::messages);
