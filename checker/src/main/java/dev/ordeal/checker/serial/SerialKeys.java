@@ -13,8 +13,9 @@ public final class SerialKeys {
     /// The key of no episode, in which episodes are planned and compared.
     public static final String COMMON_KEY = key(-1);
 
-    /// The number of an episode, with or without the two digits of a role.
-    private static final Pattern NUMBER = Pattern.compile("(?<!\\d)(7\\d{5})(?=(\\d\\d)?(?!\\d))");
+    /// The number of an episode, with or without the two digits of a role. The microseconds of a time are not one.
+    private static final Pattern NUMBER =
+            Pattern.compile("(?<!\\d|:\\d\\d\\.)(7\\d{5})(?=(\\d\\d)?(?!\\d))");
 
     private SerialKeys() {}
 

@@ -243,6 +243,12 @@ final class SerialCheckTest {
     }
 
     @Test
+    void theMicrosecondsOfATimeNameNoKey() {
+        assertThat(SerialKeys.allIn("08:00:19.700012Z k700003 v1.70000401"))
+                .containsExactly("k700003", "k700004");
+    }
+
+    @Test
     void aRaceInWhichBothFailPassesNothing() {
         assertNotCompared(judge(race(401, 401, count(0))), "neither request succeeded");
     }
