@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.workloads.search.serial.SerialSearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,31 @@ final class SerialSearchIT {
         generate(3, "none");
         renameDatabase();
         assertThat(service.ordeal(0, RETEST)).contains("not found again in 2 tries");
+    }
+
+    @Test
+    void theShardThatOwnsARaceAtALimitFindsIt() throws IOException {
+        DescribedService service = generate(9, "stock");
+        int owner = SerialSearch.shardOf("take + take", 2) + 1;
+
+        service.ordeal(1, EXPLORE + "--tries 3 --shard %s/2".formatted(owner));
+        assertThat(service.ordeal(2, EXPLORE + "--tries 2 --shard %s/2".formatted(3 - owner)))
+                .doesNotContain("take + take");
+
+        assertThat(service.ordeal(1, "merge --results DIR/results"))
+                .contains("both accepted: after take + take", "4 passed, 1 violated");
+    }
+
+    @Test
+    void aNightReportsARace() throws IOException {
+        DescribedService service = generate(4, "counter");
+        Files.writeString(
+                directory.resolve("suite.yaml"),
+                "budget: 10m\ncampaigns: {races: {explore: operations, system: %s, runs: 3}}\n"
+                        .formatted(directory.resolve("ordeal.yaml")));
+
+        assertThat(service.ordeal(1, "nightly DIR/suite.yaml --results DIR/results"))
+                .contains("lost update: after like + like");
     }
 
     @Test
