@@ -11,9 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -75,30 +73,31 @@ record RequestTrace(List<Point> holds, List<Point> crashes, boolean writes, long
     /// @param references equal ones, whose first request is the one to trace. Only what all of them have counts, since background jobs
     ///     make calls too
     static RequestTrace of(List<EpisodeRecord> references, List<Event> events, Services services) {
+        Tracer tracer = new Tracer(references, events, services);
         EpisodeRecord first = references.getFirst();
-        BiFunction<ToLongFunction<EpisodeRecord>, ToLongFunction<EpisodeRecord>, List<Point>>
-                between = (begin, end) -> common(references, events, services, begin, end);
-        List<Point> untilAnswer =
-                between.apply(EpisodeRecord::requestsNanos, EpisodeRecord::recoveryNanos);
-        List<Point> untilReads =
-                between.apply(EpisodeRecord::requestsNanos, EpisodeRecord::readsNanos);
-        List<Point> ofReads = between.apply(EpisodeRecord::readsNanos, EpisodeRecord::endNanos);
-        return of(untilAnswer, untilReads, first.recoveryNanos() - first.requestsNanos())
-                .withoutBookkeeping(ofReads);
+        return of(
+                        tracer.between(EpisodeRecord::requestsNanos, EpisodeRecord::recoveryNanos),
+                        tracer.between(EpisodeRecord::requestsNanos, EpisodeRecord::readsNanos),
+                        first.recoveryNanos() - first.requestsNanos())
+                .withoutBookkeeping(
+                        tracer.between(EpisodeRecord::beginNanos, EpisodeRecord::requestsNanos),
+                        tracer.between(EpisodeRecord::readsNanos, EpisodeRecord::endNanos));
     }
 
     /// Many applications begin every request by noting the use of its token or session. Nothing has happened yet at that statement, and a
     /// kill there costs a restart.
     ///
-    /// @param ofReads the events of requests that change nothing
-    RequestTrace withoutBookkeeping(List<Point> ofReads) {
+    /// @param ofStarts and `ofReads`: the events of the requests that create and read the key. A read alone may count views in the very
+    ///     table that the request changes
+    RequestTrace withoutBookkeeping(List<Point> ofStarts, List<Point> ofReads) {
         if (holds.size() < 2
                 || !holds.getFirst().event.matches(Event.CALL + " (UPDATE|INSERT) .+")
+                || !ofStarts.contains(holds.getFirst())
                 || !ofReads.contains(holds.getFirst())) {
             return this;
         }
         return new RequestTrace(
-                holds.subList(1, holds.size()).stream().toList(),
+                holds.stream().skip(1).toList(),
                 crashes.stream().filter(point -> !point.equals(holds.getFirst())).toList(),
                 writes,
                 nanos);
@@ -199,26 +198,17 @@ record RequestTrace(List<Point> holds, List<Point> crashes, boolean writes, long
                         .toList();
     }
 
-    private static List<Point> common(
-            List<EpisodeRecord> references,
-            List<Event> events,
-            Services services,
-            ToLongFunction<EpisodeRecord> begin,
-            ToLongFunction<EpisodeRecord> end) {
-        List<Point> common = null;
-        for (EpisodeRecord reference : references) {
-            List<Point> own =
-                    points(
-                            events,
-                            services,
-                            begin.applyAsLong(reference),
-                            end.applyAsLong(reference));
-            common =
-                    common == null
-                            ? own
-                            : common.stream().filter(Set.copyOf(own)::contains).toList();
+    private record Tracer(List<EpisodeRecord> references, List<Event> events, Services services) {
+        /// The events that all references have between two of their times.
+        List<Point> between(
+                ToLongFunction<EpisodeRecord> begin, ToLongFunction<EpisodeRecord> end) {
+            return references.stream()
+                    .map(one ->
+                            points(events, services, begin.applyAsLong(one), end.applyAsLong(one)))
+                    .reduce((common, own) ->
+                            common.stream().filter(Set.copyOf(own)::contains).toList())
+                    .orElseThrow();
         }
-        return Objects.requireNonNull(common);
     }
 
     /// The requests that services send, and what they do on their disks.

@@ -50,17 +50,26 @@ final class RequestTraceTest {
     }
 
     @Test
-    void aFirstWriteThatReadsAlsoMakeIsNeitherHeldNorInterrupted() {
+    void aFirstWriteThatAllRequestsMakeIsNeitherHeldNorInterrupted() {
         add("api", "db", "call UPDATE tokens");
-        List<Point> ofReads = List.copyOf(points);
-        assertThat(RequestTrace.of(points, points, 1).withoutBookkeeping(ofReads).holds())
+        List<Point> ofOthers = List.copyOf(points);
+        assertThat(
+                        RequestTrace.of(points, points, 1)
+                                .withoutBookkeeping(ofOthers, ofOthers)
+                                .holds())
                 .hasSize(1);
 
         add("api", "db", "call UPDATE items");
-        RequestTrace trace = RequestTrace.of(points, points, 1).withoutBookkeeping(ofReads);
+        RequestTrace trace =
+                RequestTrace.of(points, points, 1).withoutBookkeeping(ofOthers, ofOthers);
 
         assertThat(trace.holds()).map(Point::event).containsExactly("call UPDATE items");
         assertThat(trace.crashes()).isEmpty();
+        assertThat(
+                        RequestTrace.of(points, points, 1)
+                                .withoutBookkeeping(List.of(), ofOthers)
+                                .holds())
+                .hasSize(2);
     }
 
     @Test
