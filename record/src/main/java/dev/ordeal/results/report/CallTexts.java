@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 ///
 /// @param keyCalls those on which the page puts its emphasis. Of a wide row, it shows the columns that they set
 record CallTexts(ReportedRun run, Damage damage, List<ServiceCall> keyCalls) {
-    static final int MAX_REQUEST = 110;
+    private static final int MAX_REQUEST = 110;
     private static final int MAX_RESPONSE = 50;
 
     /// What a client got is often the damage itself.

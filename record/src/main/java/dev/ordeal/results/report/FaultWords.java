@@ -12,17 +12,20 @@ record FaultWords(Timeline.Strike strike, boolean isPast) {
         return new FaultWords(strike, true).event();
     }
 
-    /// `web is killed and stays down for 45.0 s`, to follow "if".
+    /// `web is killed (with a restart 45.0 s later)`, to follow "if".
     static String condition(Timeline.Strike strike) {
         FaultWords words = new FaultWords(strike, false);
-        return words.event() + (words.isOutage() ? " and stays down" + words.lasting() : "");
+        return words.event()
+                + (words.isOutage()
+                        ? " (with a restart " + Descriptions.span(strike.lastedNanos()) + " later)"
+                        : "");
     }
 
-    /// A sentence with a leading space; empty unless its nodes stayed down for some time.
+    /// A sentence with a leading space; empty unless the restart took some time. A node that is told to stop may work on meanwhile.
     static String outage(Timeline.Strike strike) {
         FaultWords words = new FaultWords(strike, true);
         return words.isOutage()
-                ? " The outage lasted " + Descriptions.span(strike.lastedNanos()) + "."
+                ? " The restart came " + Descriptions.span(strike.lastedNanos()) + " later."
                 : "";
     }
 

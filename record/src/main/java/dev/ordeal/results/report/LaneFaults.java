@@ -2,6 +2,7 @@ package dev.ordeal.results.report;
 
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Chooses the faults that stand between the calls of [RequestLanes].
@@ -68,11 +69,28 @@ record LaneFaults(
                 }
             }
         }
-        Event beginning = new Event(strike.fromNanos(), strike.inWords(), missingCall(strike));
+        Event beginning = new Event(strike.fromNanos(), strike.inWords(), label(strike));
         boolean isMomentary = strike.variant().startsWith("forget");
         return strike.toNanos() <= times.getMax() && !isMomentary
                 ? Stream.of(beginning, new Event(strike.toNanos(), FaultWords.end(strike), ""))
                 : Stream.of(beginning);
+    }
+
+    private String label(Timeline.Strike strike) {
+        return Stream.of(earlierResponse(strike), missingCall(strike))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
+    }
+
+    /// The row of a request has its response too, so it does not show that a crash at one of its events came after that.
+    private String earlierResponse(Timeline.Strike strike) {
+        boolean isTested = run.proof().isPresent() || run.serialEpisode().isPresent();
+        return run.suspects().stream()
+                .limit(isTested && strike.takesDown() && !strike.trigger().isEmpty() ? 1 : 0)
+                .filter(first -> ServiceCalls.isAnsweredBefore(run, first, strike.fromNanos()))
+                .map(first -> "the response to #" + first.index() + " had already been sent")
+                .findFirst()
+                .orElse("");
     }
 
     /// Names the end of the window, if the fault kept the service from making that call.

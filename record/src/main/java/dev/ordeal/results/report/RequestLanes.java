@@ -30,6 +30,7 @@ final class RequestLanes {
     private static final int MAX_SHORT = 8;
 
     private static final int MAX_DISK_ROWS = 8;
+    private static final int MAX_JOINED = 7;
 
     /// The lane of a row that spans all of them.
     private static final int ALL = -1;
@@ -56,11 +57,15 @@ final class RequestLanes {
 
         private Row followedBy(Row next) {
             String both = whole + "\n" + next.whole;
+            // The last calls are nearest to a fault or a response.
+            List<String> calls = both.lines().toList();
+            int earlier = Math.max(0, calls.size() - MAX_JOINED);
             return new Row(
                     atNanos,
                     lane,
                     route,
-                    Descriptions.cut(both.replace("\n", ", "), 2 * CallTexts.MAX_REQUEST),
+                    (earlier == 0 ? "" : plural(earlier, "more call") + ", ")
+                            + String.join(", ", calls.subList(earlier, calls.size())),
                     response,
                     both,
                     guess,

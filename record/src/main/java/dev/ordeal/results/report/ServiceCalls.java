@@ -63,6 +63,19 @@ final class ServiceCalls {
                 .toList();
     }
 
+    /// Whether the responses to all requests of an operation had been written by then.
+    static boolean isAnsweredBefore(ReportedRun run, Operation operation, long nanos) {
+        List<ServiceCall> requests =
+                run.calls().stream()
+                        .filter(call -> call.operation() == operation.index())
+                        .filter(run::isFromClient)
+                        .toList();
+        return !requests.isEmpty()
+                && requests.stream()
+                        .allMatch(
+                                request -> request.reply() != null && request.lastNanos() < nanos);
+    }
+
     /// A service that polls gets the same response again and again, long after anything has happened.
     static List<ServiceCall> withoutRepeatedReads(List<ServiceCall> calls) {
         Set<List<?>> seen = new HashSet<>();
