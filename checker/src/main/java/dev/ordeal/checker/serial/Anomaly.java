@@ -63,6 +63,11 @@ public record Anomaly(
                 .toList();
     }
 
+    /// Whether no late work can repair it: an outside service has got a request too often.
+    public boolean isIrreversible() {
+        return kind == Kind.DUPLICATE && Field.isWithin(field, SerialCheck.OUTSIDE);
+    }
+
     /// Part of the id of a bug, so the wording must not change.
     public String symptom() {
         return pair + ": " + field;

@@ -189,7 +189,8 @@ final class PairJudge {
     }
 
     private Anomaly combined(List<Seen> equal) {
-        long settledNanos = check.settleTime(pair.isRetry()).toNanos();
+        boolean mayRecover = pair.isRetry() && !equal.getFirst().anomaly.isIrreversible();
+        long settledNanos = check.settleTime(mayRecover).toNanos();
         boolean isConfirmed =
                 equal.stream().filter(seen -> seen.episode.settledNanos() >= settledNanos).count()
                                 >= SerialCheck.CONFIRMING_EPISODES

@@ -133,12 +133,14 @@ public record SerialCheck(
                 .formatted(request.name(), request.operation());
     }
 
-    /// How long after a race, or after a retry, the reads must still be wrong.
-    public Duration settleTime(boolean isRetry) {
+    /// How long the reads must still be wrong.
+    ///
+    /// @param mayRecover whether the recovery from a fault could still repair them
+    public Duration settleTime(boolean mayRecover) {
         if (!waits) {
             return Duration.ZERO;
         }
-        return isRetry ? LATE_WORK_AFTER_FAULT : LATE_WORK;
+        return mayRecover ? LATE_WORK_AFTER_FAULT : LATE_WORK;
     }
 
     /// Judges a history with [exact values][History#hasStrictTypes].

@@ -13,10 +13,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// One request that races with itself, or is retried. A test states what the read returns after none, one and two of them in turn.
 final class SerialCheckTest {
@@ -212,21 +213,17 @@ final class SerialCheckTest {
         assertThat(result.notes()).singleElement().asString().contains("add got HTTP 500");
     }
 
-    @Test
-    void aRequestWhoseBodyReportsAnErrorNeedNotCount() {
-        Function<Object, Verdict> afterAnswer =
-                body -> new SerialCheckTest().judgeRace(new Reply(200, body), count(1)).verdict();
+    @ParameterizedTest
+    @CsvSource({
+        "error, conflict, valid",
+        "ok, false, valid",
+        "error, '', violated",
+        "error, false, violated"
+    })
+    void aRequestWhoseBodyReportsAnErrorNeedNotCount(String member, String value, String verdict) {
+        Reply held = new Reply(200, Map.of(member, value.equals("false") ? false : value));
 
-        assertThat(List.of(Map.of("error", Map.of("code", "conflict")), Map.of("ok", false)))
-                .map(afterAnswer)
-                .hasOnlyElementsOfType(Verdict.Valid.class);
-        assertThat(List.of(Map.of("errors", List.of()), Map.of("error", false, "ok", true)))
-                .map(afterAnswer)
-                .hasOnlyElementsOfType(Verdict.Violated.class);
-    }
-
-    private Finding judgeRace(Reply held, Reply read) {
-        return judge(race(held, 200, read));
+        assertThat(judge(race(held, 200, count(1))).verdict().label()).isEqualTo(verdict);
     }
 
     @Test
@@ -390,6 +387,27 @@ final class SerialCheckTest {
     @Test
     void aRetryThatIsRefusedWithNothingDoneDoesNotPass() {
         assertNotCompared(judge(retry(count(0), 409, count(0))), "the retry got HTTP 409");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "2, true"})
+    void afterAFaultOnlyADuplicateAtAStubIsConfirmedWithinMinutes(int times, boolean isConfirmed) {
+        waits = true;
+        stubs = List.of("charges");
+        secondStatus = 409;
+        serial = done -> count(Math.min(done, 1));
+        Runnable charging =
+                () -> {
+                    charges.addAll(Collections.nCopies(times, Map.of("order", log.key)));
+                    retry(count(1), 409, count(1)).run();
+                    log.nanos += 120 * EpisodeLog.SECOND;
+                    log.begin(log.key);
+                    log.end(Purpose.LATE_READS, false, () -> read(count(1)));
+                };
+
+        assertThat(result(charging).anomalies())
+                .map(Anomaly::isConfirmed)
+                .containsExactly(isConfirmed);
     }
 
     @Test

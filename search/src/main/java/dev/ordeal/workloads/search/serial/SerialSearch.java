@@ -117,8 +117,13 @@ public final class SerialSearch {
         }
         List<Interference> showing =
                 taken.stream().flatMap(suspect -> suspect.now().stream()).toList();
+        boolean isIrreversible =
+                taken.stream().map(Suspect::anomaly).allMatch(Anomaly::isIrreversible);
         return Optional.of(
-                new Assignment(Stage.CONFIRMATION, SerialTry.confirming(supply, showing), taken));
+                new Assignment(
+                        Stage.CONFIRMATION,
+                        SerialTry.confirming(supply, showing, isIrreversible),
+                        taken));
     }
 
     private Optional<Assignment> screening(

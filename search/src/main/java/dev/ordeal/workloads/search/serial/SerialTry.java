@@ -65,7 +65,10 @@ final class SerialTry {
     }
 
     /// Has all that the check needs for a violation, for interferences of one pairing.
-    static SerialTry confirming(RequestSupply supply, List<Interference> interferences) {
+    ///
+    /// @param isIrreversible whether it only has to confirm anomalies that no recovery can repair
+    static SerialTry confirming(
+            RequestSupply supply, List<Interference> interferences, boolean isIrreversible) {
         SerialTry planned = new SerialTry(supply);
         List<List<Request>> sequences = sequences(interferences);
         planned.warmUp(interferences);
@@ -83,7 +86,8 @@ final class SerialTry {
             planned.addReferences(sequences);
         }
         planned.readAgainAfter(
-                supply.check.settleTime(interferences.getFirst().pairing().isRetry()));
+                supply.check.settleTime(
+                        interferences.getFirst().pairing().isRetry() && !isIrreversible));
         return planned;
     }
 

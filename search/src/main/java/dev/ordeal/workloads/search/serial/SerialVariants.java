@@ -66,7 +66,10 @@ public final class SerialVariants {
                 ? Optional.empty()
                 : Optional.of(
                         stored.withEpisodes(
-                                SerialTry.confirming(new RequestSupply(stored.spec()), today)
+                                SerialTry.confirming(
+                                                new RequestSupply(stored.spec()),
+                                                today,
+                                                /* isIrreversible= */ false)
                                         .episodes));
     }
 

@@ -20,6 +20,10 @@ final class Suspects {
         String symptom() {
             return anomaly.symptom();
         }
+
+        boolean hasSymptomOf(List<Suspect> others) {
+            return others.stream().map(Suspect::symptom).anyMatch(symptom()::equals);
+        }
     }
 
     private final List<Suspect> waiting = new ArrayList<>();
@@ -42,16 +46,16 @@ final class Suspects {
     List<Suspect> take() {
         List<Suspect> free =
                 waiting.stream()
-                        .filter(suspect ->
-                                running.stream()
-                                        .map(Suspect::symptom)
-                                        .noneMatch(suspect.symptom()::equals))
+                        .filter(suspect -> !suspect.hasSymptomOf(running))
                         .sorted(Comparator.comparing(suspect -> suspect.anomaly.kind()))
                         .toList();
-        List<Suspect> taken =
-                free.stream()
-                        .filter(suspect -> suspect.pairing().equals(free.getFirst().pairing()))
-                        .toList();
+        List<Suspect> taken = new ArrayList<>();
+        for (Suspect suspect : free) {
+            if (suspect.pairing().equals(free.getFirst().pairing())
+                    && !suspect.hasSymptomOf(taken)) {
+                taken.add(suspect);
+            }
+        }
         waiting.removeAll(taken);
         running.addAll(taken);
         return taken;
