@@ -260,7 +260,8 @@ final class CallWeights {
         if (mirrorsMark || call.isUnanswered() || followsUnanswered(call, lane)) {
             return Weight.TOUCH;
         }
-        if (isBookkeeping(call, lane)) {
+        // Redis clients expect this error, and then send the text of the script.
+        if (isBookkeeping(call, lane) || call.response().startsWith("NOSCRIPT")) {
             return Weight.BOOKKEEPING;
         }
         if (damage.writes().isEmpty()
@@ -307,10 +308,12 @@ final class CallWeights {
         return call.is(exchange -> exchange.protocol().equals("resp"));
     }
 
-    /// Whether the operation sent this write more than once.
+    /// Whether the operation sent this write twice. One that recurs more often is routine, such as the renewal of a lock.
     private static boolean isRepeated(ServiceCall call, RequestLane lane) {
         return !call.is(exchange -> !exchange.isWrite())
                 && lane.calls().stream()
-                        .anyMatch(other -> other.repeats(call) || call.repeats(other));
+                                .filter(other -> other.repeats(call) || call.repeats(other))
+                                .count()
+                        == 1;
     }
 }

@@ -102,7 +102,9 @@ record Cause(
         // Who was last would only distract from a tested cause, or from a worker that has stopped.
         boolean isKnown =
                 run.isRace()
-                        || run.proof().filter(Proof::hasWindow).isPresent()
+                        || run.proof()
+                                .filter(proof -> proof.hasWindow() || proof.operations.size() > 1)
+                                .isPresent()
                         || silence.isPresent();
         Stream<Optional<String>> ofNodes =
                 Stream.of(

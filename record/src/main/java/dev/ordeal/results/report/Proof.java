@@ -80,7 +80,7 @@ final class Proof {
                     "It fails if %s %s %s%s. %s, it does not."
                             .formatted(
                                     what,
-                                    hasEndedBeforeFault() && !needsSecond ? "after" : "during",
+                                    whenWithoutWindow(),
                                     ofFirst,
                                     also,
                                     isOverlap ? "One after the other" : "Without that fault"));
@@ -93,6 +93,14 @@ final class Proof {
                                 ofFirst,
                                 also,
                                 outside()));
+    }
+
+    /// A fault that was not moved is only known to do harm at its own event.
+    private String whenWithoutWindow() {
+        if (tested.window() == null && !strike.trigger().isEmpty()) {
+            return moment(strike) + " of";
+        }
+        return hasEndedBeforeFault() && !needsSecond() ? "after" : "during";
     }
 
     private boolean hasEndedBeforeFault() {
@@ -141,6 +149,14 @@ final class Proof {
 
     private static String name(TestedCause.Point point) {
         return name(point.event()) + (point.nth() > 1 ? " (no. " + point.nth() + ")" : "");
+    }
+
+    /// The trigger of a strike in words: ``before `UPDATE seats` ``.
+    static String moment(Timeline.Strike strike) {
+        String[] parts = strike.moment().split("\"", 2);
+        return parts.length < 2
+                ? strike.moment()
+                : parts[0] + name(parts[1].replaceFirst("\"$", ""));
     }
 
     /// An event, as a trigger names it, in words.

@@ -53,7 +53,7 @@ record SerialEpisode(
             return "It fails if %s%s, and %s is sent again. Without that fault, it does not."
                     .formatted(
                             FaultWords.condition(strike),
-                            strike.trigger().isEmpty() ? "" : " " + moment(),
+                            strike.trigger().isEmpty() ? "" : " " + Proof.moment(strike),
                             first);
         }
         boolean isSameKind = pair.getFirst().f().equals(pair.getLast().f());
@@ -61,15 +61,7 @@ record SerialEpisode(
                 .formatted(
                         (isSameKind ? "a second " : "") + code(pair.getLast().f()),
                         isSameKind ? "the first" : first,
-                        moment());
-    }
-
-    /// ``before `UPDATE seats` ``
-    private String moment() {
-        String[] parts = strike.moment().split("\"", 2);
-        return parts.length < 2
-                ? strike.moment()
-                : parts[0] + Proof.name(parts[1].replaceFirst("\"$", ""));
+                        Proof.moment(strike));
     }
 
     String basis() {

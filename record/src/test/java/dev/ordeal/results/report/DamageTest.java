@@ -104,6 +104,23 @@ final class DamageTest {
     }
 
     @Test
+    void aFaultThatWasNotMovedIsBlamedOnlyAtItsOwnEvent() throws IOException {
+        new TestedCause(
+                        "seats",
+                        List.of(0),
+                        List.of(
+                                new Experiment(Change.NONE, 1, 0),
+                                new Experiment(Change.WITHOUT_FAULT, 0, 1)),
+                        null,
+                        "the time ran out")
+                .write(new RunDirectory(folder));
+        TracedRun run = new TracedRun(1, 2).withFault("kill one after \\\"call COMMIT\\\"", 30, 31);
+
+        assertThat(report(run).brief())
+                .contains("It fails if web is killed after `COMMIT` of `buy`. Without that fault");
+    }
+
+    @Test
     void experimentsAboutAnotherCheckOrThatFailWithoutTheFaultProveNothing() throws IOException {
         for (TestedCause tested : List.of(tested("payments", 0), tested("seats", 1))) {
             tested.write(new RunDirectory(folder));

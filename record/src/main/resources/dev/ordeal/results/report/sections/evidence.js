@@ -28,7 +28,7 @@
       if (one.writers.length) block.append(el("h4", {}, "Who wrote what they read"), el("ul", { class: "reasons" }, one.writers.map((w) => el("li", {}, w))));
       const logged = one.facts.filter((f) => f.incarnation < 0);
       if (logged.length < one.facts.length) block.append(nodeFacts({ facts: one.facts.filter((f) => f.incarnation >= 0) }));
-      if (logged.length) block.append(el("h4", {}, "What the nodes wrote to their logs"), table(null, ["Node", "Line"], logged.map((f) => [f.node, el("code", {}, f.what)])));
+      if (logged.length) block.append(el("h4", {}, "What the nodes wrote to their logs"), table(null, ["Node", "Line"], logged.map((f) => [f.node, el("code", {}, f.what)]), ["time"]));
       if (one.factsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.factsLeftOut, "record") + " more, all in verdict.json"));
       if (one.unknownOutcomes.length) block.append(el("h4", {}, "The nodes' records of operations without a response"), el("ul", { class: "reasons" }, one.unknownOutcomes.map((f) => el("li", {}, f))));
       if (one.prefix >= 0) {
