@@ -64,7 +64,7 @@ public record Anomaly(
     }
 
     /// Whether no late work can repair it: an outside service has got a request too often.
-    public boolean isIrreversible() {
+    public boolean cannotBeRepaired() {
         return kind == Kind.DUPLICATE && Field.isWithin(field, SerialCheck.OUTSIDE);
     }
 

@@ -189,7 +189,7 @@ final class PairJudge {
     }
 
     private Anomaly combined(List<Seen> equal) {
-        boolean mayRecover = pair.isRetry() && !equal.getFirst().anomaly.isIrreversible();
+        boolean mayRecover = pair.isRetry() && !equal.getFirst().anomaly.cannotBeRepaired();
         long settledNanos = check.settleTime(mayRecover).toNanos();
         boolean isConfirmed =
                 equal.stream().filter(seen -> seen.episode.settledNanos() >= settledNanos).count()

@@ -2,6 +2,7 @@ package dev.ordeal.checker.serial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
@@ -143,6 +144,14 @@ final class SerialCheckTest {
         assertThat(anomaly.rows())
                 .containsExactly(new Anomaly.Row("item/count", List.of("2", "2", "1")));
         assertThat(anomaly.acceptingLine()).isEqualTo("accept: {add + add: item/count}");
+    }
+
+    @Test
+    void anAnomalyIsReadBackFromJson() {
+        Anomaly anomaly = result(race(200, 200, count(1))).anomalies().getFirst();
+        ObjectMapper json = new ObjectMapper();
+
+        assertThat(json.convertValue(json.valueToTree(anomaly), Anomaly.class)).isEqualTo(anomaly);
     }
 
     @Test

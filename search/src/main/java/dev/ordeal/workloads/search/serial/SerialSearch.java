@@ -118,7 +118,7 @@ public final class SerialSearch {
         List<Interference> showing =
                 taken.stream().flatMap(suspect -> suspect.now().stream()).toList();
         boolean isIrreversible =
-                taken.stream().map(Suspect::anomaly).allMatch(Anomaly::isIrreversible);
+                taken.stream().map(Suspect::anomaly).allMatch(Anomaly::cannotBeRepaired);
         return Optional.of(
                 new Assignment(
                         Stage.CONFIRMATION,
