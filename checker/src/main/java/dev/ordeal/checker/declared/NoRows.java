@@ -30,7 +30,9 @@ public record NoRows(String query) implements Promise {
                         inspection.check.name(),
                         () -> seen + ": " + Cells.shown(rows),
                         OffendingRows.of(
-                                "no rows" + inspection.check.conditionText(Map.of()), seen, rows),
+                                "no rows" + inspection.check.conditionText(Map.of()),
+                                seen + ", but should find none",
+                                rows),
                         () ->
                                 Stream.concat(
                                         inspection.originsOf(rows.getFirst(), query),

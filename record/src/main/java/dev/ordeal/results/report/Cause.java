@@ -39,13 +39,7 @@ record Cause(
 
     static Cause of(RunFacts facts, ReportedRun run, FirstViolation violation) {
         Damage damage = run.damage();
-        List<Timeline.Strike> strikes =
-                run.serialEpisode()
-                        .map(episode -> List.of(episode.strike()))
-                        .orElseGet(() ->
-                                run.timeline.struck().stream()
-                                        .filter(strike -> strike.fromNanos() <= violation.atNanos)
-                                        .toList());
+        List<Timeline.Strike> strikes = strikesBefore(run, violation);
         boolean isMinimal = run.triage().minimal();
         boolean isNarrowed = damage.isComplete() && !isMinimal;
         List<Timeline.Strike> candidates =
@@ -84,6 +78,22 @@ record Cause(
                                 : lead(facts, isMinimal, strikes.size()),
                 faults,
                 logs(run));
+    }
+
+    /// A lack of progress began with its first failure. Later faults are left out, unless they may be needed.
+    private static List<Timeline.Strike> strikesBefore(ReportedRun run, FirstViolation violation) {
+        if (run.serialEpisode().isPresent()) {
+            return run.serialEpisode().stream().map(SerialEpisode::strike).toList();
+        }
+        List<Timeline.Strike> strikes =
+                run.timeline.struck().stream()
+                        .filter(strike -> strike.fromNanos() <= violation.atNanos)
+                        .toList();
+        return FailureStreak.of(run, violation)
+                .map(streak ->
+                        strikes.stream().filter(strike -> streak.follows(run, strike)).toList())
+                .filter(earlier -> !earlier.isEmpty() && !run.triage().minimal())
+                .orElse(strikes);
     }
 
     private static String basis(ReportedRun run) {

@@ -73,6 +73,13 @@ record FailureStreak(List<Operation> failures, List<Operation> interrupted) {
                 .toList();
     }
 
+    /// Whether a fault came before the first failure was over.
+    boolean follows(ReportedRun run, Timeline.Strike strike) {
+        Operation first = failures.getFirst();
+        return strike.fromNanos() <= run.endOf(first)
+                && !ServiceCalls.isAnsweredBefore(run, first, strike.fromNanos());
+    }
+
     /// Two that show how it began. The first failure may be the one that the fault itself caused.
     List<Operation> operations() {
         return Stream.concat(interrupted.stream(), failures.stream()).distinct().limit(2).toList();
@@ -94,7 +101,7 @@ record FailureStreak(List<Operation> failures, List<Operation> interrupted) {
 
     private String sentence() {
         Operation first = failures.getFirst();
-        return "From #%s at %s on, no %s%s succeeded, in %s."
+        return "From #%s at %s on, no %s%s succeeded."
                 .formatted(
                         first.index(),
                         at(first.invokedNanos()),
@@ -104,7 +111,6 @@ record FailureStreak(List<Operation> failures, List<Operation> interrupted) {
                                                 .allMatch(other ->
                                                         Objects.equals(other.key(), first.key()))
                                 ? " of " + Descriptions.value(first.key())
-                                : "",
-                        Descriptions.plural(failures.size(), "attempt"));
+                                : "");
     }
 }

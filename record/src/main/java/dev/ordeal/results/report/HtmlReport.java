@@ -49,7 +49,10 @@ public final class HtmlReport {
                         ? system
                         : run.facts().map(RunFacts::workload).orElse("history");
         String size = Descriptions.plural(run.history().size(), "operation");
-        String heading = run.facts().map(HtmlReport::heading).orElse("a history of " + size);
+        String heading =
+                run.facts()
+                        .map(facts -> heading(facts, duration(run, facts)))
+                        .orElse("a history of " + size);
         List<String> scripts = new ArrayList<>(List.of(resource("report.js")));
         sections.forEach(section -> scripts.add(drawing(section)));
         scripts.add("page.drawSections();");
@@ -67,7 +70,18 @@ public final class HtmlReport {
         return HtmlPage.of(resource("report.html"), parts, PageData.json(run, data), scripts);
     }
 
+    /// The episodes of an application, and its waits for late work, take longer than its plan says.
+    private static String duration(ReportedRun run, RunFacts facts) {
+        return run.isApplication()
+                ? Descriptions.span(run.history().endNanos())
+                : Descriptions.chosen(facts.timeNanos());
+    }
+
     static String heading(RunFacts facts) {
+        return heading(facts, Descriptions.chosen(facts.timeNanos()));
+    }
+
+    private static String heading(RunFacts facts, String duration) {
         List<String> kinds = facts.faultKinds().stream().sorted().toList();
         return "%s on %s (%s), %s faults, %s"
                 .formatted(
@@ -75,7 +89,7 @@ public final class HtmlReport {
                         Descriptions.plural(facts.nodes(), "node"),
                         RunFacts.clusterWord(facts.cluster()),
                         kinds.isEmpty() ? "no" : String.join(", ", kinds),
-                        Descriptions.chosen(facts.timeNanos()));
+                        duration);
     }
 
     /// Makes an element for each section. Sections over time are together, with one toolbar.

@@ -65,7 +65,10 @@ record Timeline(
 
         /// `web was killed, before "call LPUSH jobs"`
         String inWords() {
-            return FaultWords.past(this) + (trigger.isEmpty() ? "" : ", " + moment());
+            return FaultWords.past(this)
+                    + (trigger.isEmpty()
+                            ? ""
+                            : ", " + moment().replace("\"answer *\"", "a response to a client"));
         }
 
         /// Its trigger without the size of the message: `before "call LPUSH jobs"`.
