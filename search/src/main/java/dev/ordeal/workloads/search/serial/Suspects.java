@@ -29,6 +29,7 @@ final class Suspects {
     private final List<Suspect> waiting = new ArrayList<>();
     private final List<Suspect> running = new ArrayList<>();
     private final Set<String> confirmedSymptoms = new HashSet<>();
+    private final Set<String> takenFields = new HashSet<>();
 
     void add(Anomaly anomaly, List<Interference> showing) {
         if (!confirmedSymptoms.contains(anomaly.symptom())) {
@@ -47,7 +48,9 @@ final class Suspects {
         List<Suspect> free =
                 waiting.stream()
                         .filter(suspect -> !suspect.hasSymptomOf(running))
-                        .sorted(Comparator.comparing(suspect -> suspect.anomaly.kind()))
+                        .sorted(
+                                Comparator.comparing(this::hasKnownField)
+                                        .thenComparing(suspect -> suspect.anomaly.kind()))
                         .toList();
         List<Suspect> taken = new ArrayList<>();
         for (Suspect suspect : free) {
@@ -58,7 +61,13 @@ final class Suspects {
         }
         waiting.removeAll(taken);
         running.addAll(taken);
+        taken.forEach(suspect -> takenFields.add(suspect.anomaly.field()));
         return taken;
+    }
+
+    /// One bug often shows in the same field of many pairs. These must not keep another bug waiting.
+    private boolean hasKnownField(Suspect suspect) {
+        return takenFields.contains(suspect.anomaly.field());
     }
 
     /// Ends the try that has [taken][#take] these.
