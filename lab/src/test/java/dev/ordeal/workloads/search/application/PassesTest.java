@@ -176,6 +176,34 @@ final class PassesTest {
     }
 
     @Test
+    void aFaultWithoutAnEventMeetsAWriteThoughATimerSavedFilesAfterARead() throws IOException {
+        List<EventPoint> points =
+                new ArrayList<>(List.of(point("web", "write upload", Role.FILE, "")));
+        for (String event : List.of("write index", "write journal")) {
+            points.add(
+                    new EventPoint(
+                            new Site("web", event),
+                            "export",
+                            1,
+                            Role.FILE,
+                            false,
+                            "",
+                            List.of("buy"),
+                            false,
+                            /* isLate= */ true,
+                            false));
+        }
+
+        assertThat(planFirstPass(passes(points, Share.ALL)))
+                .flatMap(Turn::experiments)
+                .filteredOn(experiment ->
+                        !experiment.point().site().hasEvent()
+                                && !experiment.point().service().equals("db"))
+                .map(Experiment::second)
+                .containsOnly("buy");
+    }
+
+    @Test
     void episodesThatDidNotBeginOrGotNoVerdictArePlannedAgain() throws IOException {
         Passes passes = passes(Share.ALL);
         List<Turn> turns = planFirstPass(passes);

@@ -152,7 +152,12 @@ public final class Passes {
                                     .filter(experiment -> !isOfFirstPass || !isLeftOver(experiment))
                                     .toList());
             queue.removeIf(experiment -> group(experiment) != group);
-            if (isOfFirstPass && cost(queue) > STARTS_PER_TRY / 2 * profile.costs().ofStart()) {
+            boolean fillsTry =
+                    queue.stream().filter(experiment -> !isLeftOver(experiment)).count()
+                            >= MIN_EPISODES;
+            if (isOfFirstPass
+                    && fillsTry
+                    && cost(queue) > STARTS_PER_TRY / 2 * profile.costs().ofStart()) {
                 queue.removeIf(this::isLeftOver);
             }
         }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// What the operations of an application do, as a [Survey] has seen it. A journal stores these components.
 ///
@@ -70,21 +71,25 @@ public record Profile(
                 .toList();
     }
 
-    /// The kind that changes most in a service, or else anywhere.
+    /// The kind that changes most in a service, or else anywhere. Changes before the answer count first, because a later one may be the
+    /// work of a timer that happened to follow a read.
     String busiestAt(String service, List<String> kinds) {
-        Comparator<String> atService =
-                Comparator.comparingLong(kind ->
-                        pointsOf(kind).stream()
-                                .filter(point ->
-                                        point.service().equals(service)
-                                                && point.role().changesData())
-                                .count());
+        Predicate<EventPoint> atService = point -> point.service().equals(service);
+        Predicate<EventPoint> beforeAnswer = point -> !point.isLate();
         return kinds.stream()
                 .max(
-                        atService.thenComparingLong(kind ->
-                                pointsOf(kind).stream()
-                                        .filter(point -> point.role().changesData())
-                                        .count()))
+                        byChanges(atService.and(beforeAnswer))
+                                .thenComparing(byChanges(atService))
+                                .thenComparing(byChanges(beforeAnswer))
+                                .thenComparing(byChanges(point -> true)))
                 .orElseThrow();
+    }
+
+    private Comparator<String> byChanges(Predicate<EventPoint> counts) {
+        return Comparator.comparingLong(kind ->
+                pointsOf(kind).stream()
+                        .filter(point -> point.role().changesData())
+                        .filter(counts)
+                        .count());
     }
 }
