@@ -194,15 +194,20 @@ final class OperationProgress {
                                         slowest.getValue(), Descriptions.length(slowest.getKey())));
     }
 
-    /// The violations, of which the first says so if a connection has vanished without a reset.
+    /// The violations, of which the first says so if a connection has vanished without a reset since its operation last worked.
     private List<Evidence> withVanishedConnection() {
+        if (violated.isEmpty()) {
+            return violated;
+        }
+        long workedNanos = lastAnsweredNanos(violated.getFirst());
         Optional<String> fault =
                 history.nemesis(NemesisEvent.FaultInjected.class)
+                        .filter(struck -> struck.timeNanos() >= workedNanos)
                         .map(NemesisEvent.FaultInjected::fault)
                         .map(struck -> struck.kind() + ":" + struck.variant().split(":", 2)[0])
                         .filter(VANISHING::contains)
                         .findFirst();
-        if (violated.isEmpty() || fault.isEmpty()) {
+        if (fault.isEmpty()) {
             return violated;
         }
         List<Evidence> explained = new ArrayList<>(violated);
@@ -215,6 +220,22 @@ final class OperationProgress {
                                 first.operations())
                         .at(first.site()));
         return explained;
+    }
+
+    /// When the last operation of the same kind and key began that got an answer; 0 if none did.
+    private long lastAnsweredNanos(Evidence failure) {
+        return failure.operations().stream()
+                .limit(1)
+                .map(history::operation)
+                .flatMap(failed ->
+                        history.operations().stream()
+                                .filter(other ->
+                                        other.f().equals(failed.f())
+                                                && Objects.equals(other.key(), failed.key())))
+                .filter(other -> isAnswered(history, other))
+                .mapToLong(Operation::invokedNanos)
+                .max()
+                .orElse(0);
     }
 
     private static String vanishedClient(String fault) {

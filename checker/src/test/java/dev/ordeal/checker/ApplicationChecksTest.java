@@ -119,6 +119,22 @@ final class ApplicationChecksTest {
         assertThat(violated.sentence().contains("vanished without a reset")).isEqualTo(hasVanished);
     }
 
+    @Test
+    void aVanishedConnectionIsNotBlamedIfTheOperationHasWorkedSince() {
+        NemesisEvent.FaultRef fault = new NemesisEvent.FaultRef(1, "tcp", "tcp", "forget", "");
+        log.nemesis(
+                new NemesisEvent.FaultInjected(++now, fault, List.of("web"), List.of(), List.of()));
+        ok("order", "k1");
+        fails("order", "HTTP 500", 1);
+        enter(RunPhase.HEAL);
+        ok("order", "k2");
+        log.nemesis(new KeyProbe(now + 700 * SECOND, "order", "k1", 9, "HTTP 500").event());
+
+        assertThat(verdict(OperationProgress.NAME).sentence())
+                .contains("did not succeed")
+                .doesNotContain("vanished");
+    }
+
     @ParameterizedTest
     @CsvSource({"404, 500, undecided", "409, 500, violated", "404, 503, violated"})
     void anInternalErrorAboutADeletedObjectIsNotALackOfProgress(
