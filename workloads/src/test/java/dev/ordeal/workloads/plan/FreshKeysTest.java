@@ -8,7 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class FreshKeysTest {
-    private static final RunSpec SPEC = new TestSpec("etcd", RunSpec.ClusterKind.VIRTUAL).spec();
+    private static final RunSpec SPEC =
+            new TestSpec(NeverStarted.NAME, RunSpec.ClusterKind.VIRTUAL).spec();
 
     private static Episode race(String key, int first, int second) {
         Operation write = new Operation("write", key, "1");
