@@ -125,9 +125,10 @@ final class ApplicationPlanner {
                                 faults,
                                 pair -> SerialSearch.shardOf(pair, share.shards()) == share.shard())
                         : null;
-        // The serial check has a survey of its own, and its races need no other.
+        // Serial tries skip the user's checks, so the survey that evaluates them comes first.
         assignments.add(
                 Optional.ofNullable(serial)
+                        .filter(search -> space.ownChecks().isEmpty())
                         .flatMap(search -> search.assign(0))
                         .<Assignment>map(OfSerialCheck::new)
                         .orElse(Other.SURVEY));

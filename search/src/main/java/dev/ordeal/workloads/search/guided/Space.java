@@ -84,6 +84,15 @@ public record Space(
                 && around == null;
     }
 
+    /// The checks that the user has written, and does not ignore.
+    List<String> ownChecks() {
+        return base.userChecks().stream()
+                .filter(check -> !rules.ignoredChecks().contains(check))
+                .filter(check ->
+                        base.finalChecks().serial() == null || !check.equals(SerialCheck.NAME))
+                .toList();
+    }
+
     /// The faults of a search for which the user names none.
     public static List<Fault> defaultFaults(RunSpec spec) {
         return Stream.concat(
