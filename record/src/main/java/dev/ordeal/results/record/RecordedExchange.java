@@ -1,5 +1,6 @@
 package dev.ordeal.results.record;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A decoded request with its response: a line of `nodes/requests.jsonl`.
@@ -16,7 +17,7 @@ public record RecordedExchange(
         String request,
         @Nullable String response,
         Role role,
-        Effect effect,
+        Access access,
         Steps steps) {
     public record Connection(String from, int fromPort, String to, int toPort) {}
 
@@ -39,8 +40,15 @@ public record RecordedExchange(
         NOISE
     }
 
+    /// What the decoder has stated about a request.
+    ///
+    /// @param writes the tables or keys that it may change; `*` if it does not name them. Empty in the records of earlier releases
+    /// @param transaction unique in the run; 0 outside a transaction
+    public record Access(Effect effect, List<String> writes, int transaction) {}
+
     /// What the request does to the data of its server.
     public enum Effect {
+        NONE,
         READ,
         WRITE,
         PUBLISH,
@@ -103,13 +111,16 @@ public record RecordedExchange(
         return steps.received == null ? null : steps.received.nanos;
     }
 
-    /// The table, or the key or path without ids; empty if there is none.
+    /// The table, or the key or path without ids; empty if there is none. `WITH … SELECT` is not named after the table that it writes.
     public String target() {
+        if (name.startsWith("SELECT") && !access.writes.isEmpty() && !access.writes.contains("*")) {
+            return access.writes.getFirst();
+        }
         return name.contains(" ") ? name.substring(name.indexOf(' ') + 1) : "";
     }
 
     public boolean isRead() {
-        return effect == Effect.READ;
+        return access.effect == Effect.READ;
     }
 
     /// Whether it may change its target.
@@ -118,7 +129,7 @@ public record RecordedExchange(
     }
 
     public boolean endsTransaction() {
-        return effect == Effect.COMMIT || effect == Effect.ROLLBACK;
+        return access.effect == Effect.COMMIT || access.effect == Effect.ROLLBACK;
     }
 
     /// The request in about so many characters. A statement keeps its table and its condition.

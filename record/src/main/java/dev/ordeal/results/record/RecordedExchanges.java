@@ -15,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -56,6 +58,7 @@ public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
                         line.path("request").asText() + " " + line.path("response").asText());
             }
         }
+        addMissingTransactions(lines);
         return new RecordedExchanges(
                 IntStream.range(0, lines.size())
                         .mapToObj(id -> exchange(id, lines.get(id)))
@@ -132,7 +135,7 @@ public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
                 masked(line, "request"),
                 line.has("response") ? masked(line, "response") : null,
                 role(line),
-                effect(line),
+                access(line),
                 new Steps(
                         Objects.requireNonNull(step(line, "sent")),
                         step(line, "read"),
@@ -161,6 +164,29 @@ public record RecordedExchanges(List<RecordedExchange> all, long leftOut) {
             return Role.FAILED_CALL;
         }
         return line.path("poll").asBoolean() ? Role.DELIVERY : Role.CALL;
+    }
+
+    private static RecordedExchange.Access access(JsonNode line) {
+        List<String> writes = new ArrayList<>();
+        line.path("writes").forEach(data -> writes.add(Secrets.KNOWN.masked(data.asText())));
+        return new RecordedExchange.Access(effect(line), writes, line.path("transaction").asInt());
+    }
+
+    /// Upgrades a record of 0.3.0, which stored only where transactions begin and end.
+    private static void addMissingTransactions(List<JsonNode> lines) {
+        Map<Connection, Integer> open = new HashMap<>();
+        for (int id = 0; id < lines.size(); id++) {
+            if (lines.get(id) instanceof ObjectNode line && !line.has("transaction")) {
+                Effect effect = effect(line);
+                if (effect == Effect.BEGIN) {
+                    open.putIfAbsent(connection(line), id + 1);
+                }
+                line.put("transaction", open.getOrDefault(connection(line), 0));
+                if (effect == Effect.COMMIT || effect == Effect.ROLLBACK) {
+                    open.remove(connection(line));
+                }
+            }
+        }
     }
 
     private static Effect effect(JsonNode line) {

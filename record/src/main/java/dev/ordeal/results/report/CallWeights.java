@@ -130,7 +130,7 @@ final class CallWeights {
     private void promoteTransaction(ServiceCall commit, RequestLane lane) {
         Set<String> targets = new HashSet<>();
         List<ServiceCall> writes =
-                RequestLane.transaction(commit, run.calls()).stream()
+                commit.transactionAmong(run.calls()).stream()
                         .filter(call -> call.is(RecordedExchange::isWrite))
                         .filter(call -> targets.add(call.target()))
                         .limit(WRITES_PER_COMMIT)
@@ -186,7 +186,7 @@ final class CallWeights {
         for (ServiceCall commit : lane.calls()) {
             if (of(commit) == Weight.FRAME
                     && commit.is(RecordedExchange::endsTransaction)
-                    && RequestLane.transaction(commit, lane.calls()).stream()
+                    && commit.transactionAmong(lane.calls()).stream()
                             .noneMatch(call -> of(call).compareTo(Weight.TOUCH) <= 0)) {
                 weights.put(commit, Weight.WRITE);
             }

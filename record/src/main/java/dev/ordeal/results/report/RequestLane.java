@@ -3,7 +3,6 @@ package dev.ordeal.results.report;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.record.RecordedExchange.Effect;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -44,7 +43,7 @@ record RequestLane(String name, String heading, long sinceNanos, List<ServiceCal
         for (ServiceCall write : damage.writes()) {
             Object writer = hasFewConnections ? write.connection() : write.from();
             Object owner = write.operation() < 0 ? writer : write.operation();
-            transaction(write, run.calls()).stream()
+            write.transactionAmong(run.calls()).stream()
                     .filter(placed::add)
                     .forEach(byOwner.computeIfAbsent(owner, first -> new ArrayList<>())::add);
         }
@@ -110,32 +109,5 @@ record RequestLane(String name, String heading, long sinceNanos, List<ServiceCal
                 "the connection from " + name + " to " + connection.to(),
                 calls.getFirst().sentNanos(),
                 calls);
-    }
-
-    /// Only the call itself if it is in no transaction.
-    static List<ServiceCall> transaction(ServiceCall write, List<ServiceCall> calls) {
-        List<ServiceCall> open = null;
-        for (ServiceCall call : calls) {
-            if (!call.connection().equals(write.connection())) {
-                continue;
-            }
-            if (open == null && call.is(exchange -> exchange.effect() == Effect.BEGIN)) {
-                open = new ArrayList<>();
-            }
-            if (open == null) {
-                if (call.equals(write)) {
-                    break;
-                }
-                continue;
-            }
-            open.add(call);
-            if (call.is(RecordedExchange::endsTransaction)) {
-                if (open.contains(write)) {
-                    break;
-                }
-                open = null;
-            }
-        }
-        return open == null ? List.of(write) : open;
     }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.results.report;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.trace.Span;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -61,6 +62,17 @@ record ServiceCall(
     /// False if its protocol is not decoded.
     boolean is(Predicate<RecordedExchange> property) {
         return span != null && property.test(span.exchange());
+    }
+
+    /// The calls of its transaction; only the call itself if it is in none.
+    List<ServiceCall> transactionAmong(List<ServiceCall> calls) {
+        return transaction() == 0
+                ? List.of(this)
+                : calls.stream().filter(call -> call.transaction() == transaction()).toList();
+    }
+
+    private int transaction() {
+        return span == null ? 0 : span.exchange().access().transaction();
     }
 
     /// The service with the table, key or path.

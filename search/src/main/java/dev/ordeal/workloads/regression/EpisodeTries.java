@@ -12,6 +12,8 @@ import dev.ordeal.workloads.plan.FreshKeys;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.Try;
+import dev.ordeal.workloads.search.trace.RequestTrace;
+import dev.ordeal.workloads.search.trace.RunTrace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,6 +41,8 @@ final class EpisodeTries implements RetestPlans {
     private static final int MIN_VARIANTS = 50;
 
     private static final int EPISODES_PER_TRY = 25;
+
+    /// Beyond this number, only calls that may write get a variant.
     private static final int MAX_TRIGGERS = 60;
 
     /// So many variants must have got their fault in a try that tested the check, or half of all.
@@ -65,6 +69,7 @@ final class EpisodeTries implements RetestPlans {
     private int learned;
     private int finished;
     private int reached;
+    private int leftOutTriggers;
 
     /// @param testsCheck whether a try has tested the check that found the bug
     EpisodeTries(Scenario stored, Predicate<Try> testsCheck, long seed, long maxTries) {
@@ -137,7 +142,11 @@ final class EpisodeTries implements RetestPlans {
             List<Episode> moved =
                     records.stream()
                             .flatMap(record ->
-                                    atNewCalls(replay, record.requestsNanos(), record.afterNanos())
+                                    atNewCalls(
+                                            traceOf(replay)
+                                                    .between(
+                                                            record.requestsNanos(),
+                                                            record.afterNanos()))
                                             .stream())
                             .toList();
             isCallGone = !moved.isEmpty() && records.stream().noneMatch(EpisodeRecord::reached);
@@ -185,14 +194,21 @@ final class EpisodeTries implements RetestPlans {
                 .toList();
     }
 
-    /// A variant for each call in this time that has none yet.
-    private List<Episode> atNewCalls(Try run, long fromNanos, long toNanos) {
+    private RunTrace traceOf(Try run) {
+        return MovedTrigger.traceOf(finding.strike().orElseThrow(), run);
+    }
+
+    /// A variant for each step that has none yet.
+    private List<Episode> atNewCalls(RequestTrace trace) {
         List<Episode> variants = new ArrayList<>();
-        for (Trigger trigger :
-                new TodaysCalls(run, fromNanos, toNanos)
-                        .alternativesFor(finding.strike().orElseThrow())) {
-            if (triggers.add(trigger) && triggers.size() <= MAX_TRIGGERS) {
-                variants.add(finding.changingStrike(strike -> strike.triggeredBy(trigger)));
+        for (MovedTrigger moved : MovedTrigger.allIn(trace, finding.strike().orElseThrow())) {
+            if (!triggers.add(moved.trigger())) {
+                continue;
+            }
+            if (moved.mayWrite() || triggers.size() <= MAX_TRIGGERS) {
+                variants.add(finding.changingStrike(strike -> strike.triggeredBy(moved.trigger())));
+            } else {
+                leftOutTriggers++;
             }
         }
         return variants;
@@ -206,7 +222,13 @@ final class EpisodeTries implements RetestPlans {
         for (EpisodeRecord record : ended) {
             boolean hasFault = planned.get(record.number()).disruption() != null;
             if (!hasFault && finding.disruption() != null) {
-                open.addAll(atNewCalls(run, record.requestsNanos(), record.readsNanos()));
+                open.addAll(
+                        atNewCalls(
+                                traceOf(run)
+                                        .ofRequest(
+                                                record.requestsNanos(),
+                                                record.recoveryNanos(),
+                                                record.readsNanos())));
             } else {
                 finished++;
                 boolean wasRun =
@@ -261,9 +283,10 @@ final class EpisodeTries implements RetestPlans {
                                 ? ""
                                 : "; --tries left out %s"
                                         .formatted(Descriptions.many(open.size(), "variant")))
-                        + (triggers.size() > MAX_TRIGGERS
+                        + (leftOutTriggers > 0
                                 ? "; the fault fell at only %s of %s moments"
-                                        .formatted(MAX_TRIGGERS, triggers.size())
+                                        .formatted(
+                                                triggers.size() - leftOutTriggers, triggers.size())
                                 : "")
                         + (finding.disruption() == null ? "" : longFaults.limitInWords());
         if (waiting > 0) {

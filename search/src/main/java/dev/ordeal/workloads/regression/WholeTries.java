@@ -6,6 +6,7 @@ import dev.ordeal.checker.history.NemesisEvent.PhaseEntered;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
+import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ final class WholeTries implements RetestPlans {
     private final Scenario stored;
     private final Roles recordedRoles;
     private final long seed;
+    private final Map<Strike, List<MovedTrigger>> alternatives = new ConcurrentHashMap<>();
     private volatile @Nullable Today today;
 
     /// What the replay has shown.
@@ -37,9 +40,26 @@ final class WholeTries implements RetestPlans {
     /// @param struckNanos by the id of a strike, when it came, in the time of the load
     private record Today(
             Variants variants,
-            TodaysCalls calls,
+            Try replay,
+            long loadStartNanos,
             LongFaults longFaults,
-            Map<Integer, Long> struckNanos) {}
+            Map<Integer, Long> struckNanos) {
+        /// Whether any node has the event of this trigger. That is assumed if the run was not observed.
+        boolean hasEventOf(Trigger trigger) {
+            List<Event> events = replay.outcome().trace().events();
+            return events.isEmpty()
+                    || events.stream()
+                            .anyMatch(event ->
+                                    event.nanos() >= loadStartNanos
+                                            && event.isNamed(trigger.event()));
+        }
+
+        List<MovedTrigger> alternativesFor(Strike strike) {
+            return MovedTrigger.allIn(
+                    MovedTrigger.traceOf(strike, replay).between(loadStartNanos, Long.MAX_VALUE),
+                    strike);
+        }
+    }
 
     WholeTries(Scenario stored, Roles recordedRoles, long seed) {
         this.stored = stored;
@@ -74,7 +94,8 @@ final class WholeTries implements RetestPlans {
                                 Roles.in(history, stored.spec().services()),
                                 loadStartNanos,
                                 seed),
-                        new TodaysCalls(run, loadStartNanos, Long.MAX_VALUE),
+                        run,
+                        loadStartNanos,
                         LongFaults.after(run),
                         history.nemesis(FaultInjected.class)
                                 .collect(
@@ -141,21 +162,26 @@ final class WholeTries implements RetestPlans {
                 continue;
             }
             boolean isGone =
-                    !known.struckNanos.containsKey(original.id()) && !known.calls.include(trigger);
+                    !known.struckNanos.containsKey(original.id()) && !known.hasEventOf(trigger);
             long turn = number + place;
             boolean moves =
                     isGone
                             ? turn % VARIANTS_PER_UNMOVED != VARIANTS_PER_UNMOVED - 1
                             : stored.isApplicationTry()
                                     && turn % VARIANTS_PER_MOVED == VARIANTS_PER_MOVED - 1;
-            List<Trigger> others = moves ? known.calls.alternativesFor(original) : List.of();
+            List<MovedTrigger> others =
+                    moves
+                            ? alternatives.computeIfAbsent(original, known::alternativesFor)
+                            : List.of();
             if (!others.isEmpty()) {
                 long earlierMoves =
                         isGone ? turn - turn / VARIANTS_PER_UNMOVED : turn / VARIANTS_PER_MOVED;
                 strikes.set(
                         place,
                         strikes.get(place)
-                                .triggeredBy(others.get((int) (earlierMoves % others.size()))));
+                                .triggeredBy(
+                                        others.get((int) (earlierMoves % others.size()))
+                                                .trigger()));
             }
         }
         return strikes.equals(variant.strikes()) ? variant : variant.withStrikes(strikes);

@@ -48,6 +48,7 @@ final class Amqp implements Protocol {
     private static final int BASIC_REJECT = 60 << 16 | 90;
     private static final int BASIC_NACK = 60 << 16 | 120;
     private static final int CONFIRM_SELECT = 85 << 16 | 10;
+    private static final int TX_SELECT = 90 << 16 | 10;
     private static final int TX_COMMIT = 90 << 16 | 20;
     private static final int TX_COMMIT_OK = 90 << 16 | 21;
     private static final int TX_ROLLBACK = 90 << 16 | 30;
@@ -82,7 +83,9 @@ final class Amqp implements Protocol {
     /// @param message the start of its body
     private record Delivery(String queue, String message) {}
 
-    private static final class Channel {
+    private final class Channel {
+        final Transactions transactions = memory.newSession();
+
         /// The ids of synchronous requests, and those of publishes by their sequence numbers.
         final Deque<Long> unanswered = new ArrayDeque<>();
 
@@ -98,11 +101,13 @@ final class Amqp implements Protocol {
     }
 
     private final Consumer<Decoded> out;
+    private final DecoderMemory memory;
     private final Map<Integer, Channel> channels = new TreeMap<>();
     private long lastId;
 
-    Amqp(Consumer<Decoded> out) {
+    Amqp(Consumer<Decoded> out, DecoderMemory memory) {
         this.out = out;
+        this.memory = memory;
     }
 
     @Override
@@ -163,10 +168,9 @@ final class Amqp implements Protocol {
         switch (method) {
             case CONNECTION_START_OK -> {
                 Input.field(arguments, arguments.getInt());
-                if (shortString(arguments).equals("PLAIN")) {
-                    out.accept(Texts.plainPassword(Input.field(arguments, arguments.getInt())));
-                }
+                keepPassword(shortString(arguments), Input.field(arguments, arguments.getInt()));
             }
+            case TX_SELECT -> channel.transactions.setAutocommit(false);
             case CONFIRM_SELECT -> channel.hasConfirms = true;
             case BASIC_PUBLISH -> {
                 String exchange = firstName(arguments);
@@ -199,13 +203,30 @@ final class Amqp implements Protocol {
         }
     }
 
+    /// The response of `AMQPLAIN` is a table of long strings, without a length of its own.
+    private void keepPassword(String mechanism, ByteBuffer response) {
+        if (mechanism.equals("PLAIN")) {
+            out.accept(Texts.plainPassword(response));
+        }
+        while (mechanism.equals("AMQPLAIN") && response.hasRemaining()) {
+            String field = shortString(response);
+            if (response.get() != 'S') {
+                return;
+            }
+            String value = Texts.of(Input.field(response, response.getInt()));
+            if (field.equals("PASSWORD")) {
+                out.accept(new Decoded.Credential(value));
+            }
+        }
+    }
+
     private void publish(Channel channel, String target, String body) {
         long id = Request.ONE_WAY;
         if (channel.hasConfirms) {
             id = ++lastId;
             channel.unconfirmed.put(++channel.published, id);
         }
-        send("basic.publish", target, body, Purpose.WORK, id);
+        send(channel, "basic.publish", target, body, Purpose.WORK, id);
     }
 
     /// @param requeueBit the flag that puts the message back
@@ -213,7 +234,13 @@ final class Amqp implements Protocol {
         Delivery delivery =
                 channel.deliveries.getOrDefault(arguments.getLong(), new Delivery("", ""));
         String requeue = (arguments.get() & requeueBit) == 0 ? "" : "(requeue) ";
-        send(verb, delivery.queue, requeue + delivery.message, Purpose.WORK, Request.ONE_WAY);
+        send(
+                channel,
+                verb,
+                delivery.queue,
+                requeue + delivery.message,
+                Purpose.WORK,
+                Request.ONE_WAY);
     }
 
     private void empty(Channel channel, String verb, ByteBuffer arguments, int noWaitBit) {
@@ -221,23 +248,44 @@ final class Amqp implements Protocol {
         if ((arguments.get() & noWaitBit) == 0) {
             ask(channel, verb, queue, Purpose.WORK);
         } else {
-            send(verb, queue, "", Purpose.WORK, Request.ONE_WAY);
+            send(channel, verb, queue, "", Purpose.WORK, Request.ONE_WAY);
         }
     }
 
     private void ask(Channel channel, String verb, String target, Purpose purpose) {
         channel.unanswered.add(++lastId);
-        send(verb, target, "", purpose, lastId);
+        send(channel, verb, target, "", purpose, lastId);
     }
 
-    private void send(String verb, String target, String details, Purpose purpose, long id) {
+    private void send(
+            Channel channel, String verb, String target, String details, Purpose purpose, long id) {
         String text = ((verb + " " + target).strip() + " " + details).strip();
-        out.accept(new Request(nameOf(verb, target), text, purpose, id));
+        out.accept(
+                new Request(
+                        nameOf(verb, target), text, purpose, access(channel, verb, target), id));
+    }
+
+    /// The broker decides which queues a publish reaches. Transactions cover only publishes and acknowledgements.
+    private static Access access(Channel channel, String verb, String queue) {
+        Access onQueue = Access.of(CallEffect.WRITE, withoutIds(queue));
+        return switch (verb) {
+            case Request.CONNECT -> Access.NONE;
+            case "tx.commit" -> channel.transactions.next(Access.of(CallEffect.COMMIT));
+            case "tx.rollback" -> channel.transactions.next(Access.of(CallEffect.ROLLBACK));
+            case "basic.publish" ->
+                    channel.transactions.next(Access.of(CallEffect.PUBLISH, Access.ANY));
+            case "basic.ack", "basic.nack", "basic.reject" -> channel.transactions.next(onQueue);
+            default -> onQueue;
+        };
     }
 
     private static String nameOf(String verb, String target) {
+        return (verb + " " + withoutIds(target)).strip();
+    }
+
+    private static String withoutIds(String target) {
         String constant = target.replaceFirst("amq\\.(gen|rabbitmq\\.reply-to)[-.].*", "amq.$1.#");
-        return (verb + " " + Texts.withoutNumbers(constant)).strip();
+        return Texts.withoutNumbers(constant);
     }
 
     private void serverMethod(int number, int method, ByteBuffer arguments) {
@@ -254,19 +302,23 @@ final class Amqp implements Protocol {
                             shortString(arguments), tag -> channel.queuesWithoutConsumerTag.poll());
             case BASIC_DELIVER -> {
                 String queue = channel.queueOfConsumer.getOrDefault(shortString(arguments), "");
-                String name = nameOf("basic.deliver", queue);
-                deliver(channel, queue, arguments, text -> push(name, text, false));
+
+                deliver(
+                        channel,
+                        queue,
+                        arguments,
+                        text -> push("basic.deliver", queue, text, false));
             }
             case BASIC_RETURN -> {
                 String error = error(arguments);
                 channel.fromServer =
-                        new Content(body -> push("basic.return", error + " " + body, true));
+                        new Content(body -> push("basic.return", "", error + " " + body, true));
             }
             case BASIC_ACK, BASIC_NACK -> confirm(channel, method == BASIC_NACK, arguments);
             case CHANNEL_CLOSE -> {
                 String error = error(arguments);
                 if (!close(number, error)) {
-                    push("channel.close", error, true);
+                    push("channel.close", "", error, true);
                 }
             }
             case CHANNEL_CLOSE_OK -> close(number, "the client closed the channel");
@@ -306,8 +358,10 @@ final class Amqp implements Protocol {
         out.accept(new Response(text, false, channel.unanswered.remove()));
     }
 
-    private void push(String name, String text, boolean failed) {
-        out.accept(new Decoded.Push(name, new Response(text, failed)));
+    private void push(String verb, String queue, String text, boolean failed) {
+        out.accept(
+                new Decoded.Push(
+                        nameOf(verb, queue), withoutIds(queue), new Response(text, failed)));
     }
 
     /// Fails the open requests of a channel, and returns whether it had any.

@@ -3,9 +3,7 @@ package dev.ordeal.virtual.protocol;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Recognizes the protocol of a TCP connection by its first bytes, on any port, and decodes both directions. It never throws: at TLS, an
@@ -16,16 +14,15 @@ public final class ConnectionDecoder {
 
     private static final int TLS_CLIENT_HELLO = 1;
 
-    private final Map<UUID, String> kafkaTopics;
+    private final DecoderMemory memory;
     private final Input fromClient = new Input();
     private final Input fromServer = new Input();
     private final List<Decoded> found = new ArrayList<>();
     private @Nullable Protocol protocol;
     private boolean hasGivenUp;
 
-    /// @param kafkaTopics the names of topics by their ids, which the decoders of one network fill and share
-    public ConnectionDecoder(Map<UUID, String> kafkaTopics) {
-        this.kafkaTopics = kafkaTopics;
+    public ConnectionDecoder(DecoderMemory memory) {
+        this.memory = memory;
     }
 
     /// Returns what these bytes complete.
@@ -37,7 +34,7 @@ public final class ConnectionDecoder {
             Input input = isFromClient ? fromClient : fromServer;
             input.append(bytes);
             if (protocol == null) {
-                protocol = isFromClient ? recognize(input) : new MySql(found::add);
+                protocol = isFromClient ? recognize(input) : new MySql(found::add, memory);
             }
             boolean advanced = true;
             while (protocol != null && advanced && input.available() > 0) {
@@ -78,10 +75,10 @@ public final class ConnectionDecoder {
             return null;
         }
         if (MongoDb.mayBeginWith(head)) {
-            return new MongoDb(found::add);
+            return new MongoDb(found::add, memory);
         }
         if (head.getInt(0) == Amqp.MAGIC) {
-            return new Amqp(found::add);
+            return new Amqp(found::add, memory);
         }
         if (head.getShort(0) == TLS_HANDSHAKE && head.get(5) == TLS_CLIENT_HELLO) {
             found.add(new Decoded.Encrypted(""));
@@ -91,7 +88,7 @@ public final class ConnectionDecoder {
                 first == 0 || first == '*' || (first >= 'A' && first <= 'Z'), "a known protocol");
         return switch (first) {
             case 0 -> postgresOrKafka(head);
-            case '*' -> new Resp(found::add);
+            case '*' -> new Resp(found::add, memory);
             default -> byFirstLine(input.peekLine());
         };
     }
@@ -99,14 +96,14 @@ public final class ConnectionDecoder {
     /// Both begin with a length. PostgreSQL's protocol version looks like Kafka's key for Metadata, but the name of a parameter follows.
     private @Nullable Protocol postgresOrKafka(ByteBuffer head) {
         if (head.getShort(4) == Postgres.SPECIAL_REQUEST) {
-            return new Postgres(found::add);
+            return new Postgres(found::add, memory);
         }
         if (head.limit() < 9) {
             return null;
         }
         return head.getShort(4) == 3 && head.get(8) >= 'A'
-                ? new Postgres(found::add)
-                : new Kafka(found::add, kafkaTopics);
+                ? new Postgres(found::add, memory)
+                : new Kafka(found::add, memory);
     }
 
     private @Nullable Protocol byFirstLine(@Nullable String line) {
@@ -114,7 +111,7 @@ public final class ConnectionDecoder {
             return null;
         }
         return !line.contains(" HTTP/") && Resp.isInlineCommand(line)
-                ? new Resp(found::add)
+                ? new Resp(found::add, memory)
                 : new Http(found::add);
     }
 

@@ -7,7 +7,8 @@ public sealed interface Decoded {
     ///
     /// @param name the same for all requests of one kind: `UPDATE box_event`, `POST /events/#/orders`
     /// @param text with its parameters or its body
-    record Request(String name, String text, Purpose purpose, long id) implements Decoded {
+    record Request(String name, String text, Purpose purpose, Access access, long id)
+            implements Decoded {
         /// The name of a database's handshake.
         public static final String CONNECT = "connect";
 
@@ -19,8 +20,12 @@ public sealed interface Decoded {
             text = Texts.cutMiddle(text);
         }
 
-        Request(String name, String text, Purpose purpose) {
-            this(name, text, purpose, 0);
+        Request(String name, String text, Purpose purpose, Access access) {
+            this(name, text, purpose, access, 0);
+        }
+
+        static Request setup(String name) {
+            return new Request(name, name, Purpose.SETUP, Access.NONE);
         }
 
         public boolean isOneWay() {
@@ -45,7 +50,16 @@ public sealed interface Decoded {
     }
 
     /// What a server sends without being asked, such as a message for a consumer.
-    record Push(String name, Response content) implements Decoded {}
+    record Push(String name, String queue, Response content) implements Decoded {
+        /// It counts as a poll that no thread has sent.
+        public Request asPoll() {
+            return new Request(
+                    name,
+                    name,
+                    Purpose.POLL,
+                    queue.isEmpty() ? Access.NONE : Access.of(CallEffect.READ, queue));
+        }
+    }
 
     /// A password or token that reports must mask.
     record Credential(String value) implements Decoded {}

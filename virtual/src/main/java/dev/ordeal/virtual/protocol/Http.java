@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +25,9 @@ final class Http implements Protocol {
     private static final Pattern SECRET_HEADER =
             Pattern.compile(
                     "(token|secret|password|api-?key|master-key|auth|[cx]srf|session|session-?id|jwt)$");
+
+    /// RFC 9110, 9.2.1. Several paths may lead to the same data, so a call names none.
+    private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     /// Shorter cookies are mostly preferences.
     private static final int MIN_SESSION_COOKIE = 16;
@@ -117,7 +121,14 @@ final class Http implements Protocol {
         openMethods.add(words[0]);
         out.accept(
                 new Decoded.Request(
-                        words[0] + " " + Texts.withoutIds(words[1]), request.text(), Purpose.WORK));
+                        words[0] + " " + Texts.withoutIds(words[1]),
+                        request.text(),
+                        Purpose.WORK,
+                        Access.of(
+                                SAFE_METHODS.contains(words[0])
+                                        ? CallEffect.READ
+                                        : CallEffect.WRITE,
+                                Access.ANY)));
     }
 
     private void emitResponse() {

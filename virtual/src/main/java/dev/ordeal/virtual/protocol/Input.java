@@ -95,6 +95,17 @@ final class Input {
         return new String(bytes(unit.slice(first, length)), UTF_8);
     }
 
+    static long varint(ByteBuffer from) {
+        long value = 0;
+        for (int shift = 0; ; shift += 7) {
+            byte next = from.get();
+            value |= (next & 0x7fL) << shift;
+            if (next >= 0) {
+                return value;
+            }
+        }
+    }
+
     static byte[] bytes(ByteBuffer field) {
         byte[] bytes = new byte[field.remaining()];
         field.get(bytes);

@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -55,8 +54,10 @@ final class Kafka implements Protocol {
         SASL_HANDSHAKE(17, "SaslHandshake", NEVER, NEVER),
         API_VERSIONS(18, "ApiVersions", 3, NEVER),
         END_TXN(26, "EndTxn", 3, NEVER),
-        TXN_OFFSET_COMMIT(28, "TxnOffsetCommit", 3, NEVER),
+        TXN_OFFSET_COMMIT(28, "TxnOffsetCommit", 3, 6),
         SASL_AUTHENTICATE(36, "SaslAuthenticate", 2, NEVER),
+        SHARE_FETCH(78, "ShareFetch", 0, 0),
+        SHARE_ACKNOWLEDGE(79, "ShareAcknowledge", 0, 0),
         OTHER(-1, "setup", NEVER, NEVER);
 
         final int key;
@@ -90,7 +91,7 @@ final class Kafka implements Protocol {
     private record Topic(String name, String details) {}
 
     private final Consumer<Decoded> out;
-    private final Map<UUID, String> topicNames;
+    private final DecoderMemory memory;
     private final Deque<Pending> pending = new ArrayDeque<>();
     private final List<Integer> errors = new ArrayList<>();
     private boolean hasStarted;
@@ -100,10 +101,9 @@ final class Kafka implements Protocol {
     /// A fetch session names its topics only when something about them changes.
     private String fetchedTopic = "";
 
-    /// @param topicNames by their ids. A client may learn them on one connection and use them on another
-    Kafka(Consumer<Decoded> out, Map<UUID, String> topicNames) {
+    Kafka(Consumer<Decoded> out, DecoderMemory memory) {
         this.out = out;
-        this.topicNames = topicNames;
+        this.memory = memory;
     }
 
     @Override
@@ -149,7 +149,14 @@ final class Kafka implements Protocol {
             request = request(header.api, header.fields(message));
         } catch (RuntimeException e) {
             Purpose purpose = api == Api.FETCH ? Purpose.POLL : Purpose.WORK;
-            request = new Request(api.verb, api.verb + " " + Response.NOT_DECODED, purpose);
+            request =
+                    new Request(
+                            api.verb,
+                            api.verb + " " + Response.NOT_DECODED,
+                            purpose,
+                            api == Api.FETCH
+                                    ? Access.of(CallEffect.READ, Access.ANY)
+                                    : Access.UNKNOWN);
         }
         if (!request.isOneWay()) {
             pending.add(header);
@@ -162,11 +169,19 @@ final class Kafka implements Protocol {
             case PRODUCE -> produce(fields);
             case FETCH -> fetch(fields);
             case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> offsetCommit(api, fields);
+            case SHARE_FETCH, SHARE_ACKNOWLEDGE -> ofShareGroup(api, fields);
             case END_TXN -> {
                 String transaction = fields.string();
                 fields.skip(10);
-                String name = api.verb + (fields.bool() ? " commit" : " abort");
-                yield new Request(name, name + " " + transaction, Purpose.WORK);
+                boolean commits = fields.bool();
+                String name = api.verb + (commits ? " commit" : " abort");
+                yield new Request(
+                        name,
+                        name + " " + transaction,
+                        Purpose.WORK,
+                        within(
+                                transaction,
+                                Access.of(commits ? CallEffect.COMMIT : CallEffect.ROLLBACK)));
             }
             case SASL_AUTHENTICATE -> {
                 keepPassword(fields.bytes());
@@ -181,7 +196,7 @@ final class Kafka implements Protocol {
     }
 
     private static Request setup(Api api) {
-        return new Request(api.verb, api.verb, Purpose.SETUP);
+        return Request.setup(api.verb);
     }
 
     private void keepPassword(ByteBuffer token) {
@@ -191,13 +206,11 @@ final class Kafka implements Protocol {
     }
 
     private Request produce(KafkaFields fields) {
-        if (fields.since(3)) {
-            fields.string();
-        }
+        String transaction = fields.since(3) ? fields.string() : "";
         int acks = fields.int16();
         fields.skip(4);
         List<Topic> topics = topics(Api.PRODUCE, fields, () -> String.join("; ", fields.records()));
-        return work(Api.PRODUCE, topics, "", acks == 0 ? Request.ONE_WAY : 0);
+        return work(Api.PRODUCE, transaction, topics, "", acks == 0 ? Request.ONE_WAY : 0);
     }
 
     private Request fetch(KafkaFields fields) {
@@ -209,14 +222,42 @@ final class Kafka implements Protocol {
             fetchedTopic = topicName(Api.FETCH, fields);
         }
         return new Request(
-                nameOf(Api.FETCH, fetchedTopic), ("Fetch " + fetchedTopic).strip(), Purpose.POLL);
+                nameOf(Api.FETCH, fetchedTopic),
+                ("Fetch " + fetchedTopic).strip(),
+                Purpose.POLL,
+                Access.of(CallEffect.READ, Access.ANY));
+    }
+
+    /// A member of a share group (KIP-932) acknowledges records in a request of its own, or with its next fetch.
+    private Request ofShareGroup(Api api, KafkaFields fields) {
+        boolean fetches = api == Api.SHARE_FETCH;
+        String group = fields.string();
+        fields.string();
+        // The epoch of the session, the limits of a fetch, and flags.
+        fields.skip(fetches ? 24 : 4);
+        fields.skipSince(2, fetches ? 2 : 1);
+        Supplier<String> batch =
+                () -> {
+                    String offsets = "offsets " + fields.int64() + " to " + fields.int64();
+                    fields.bytes();
+                    return offsets;
+                };
+        List<Topic> topics = topics(api, fields, () -> String.join("; ", fields.structures(batch)));
+        if (!text(topics).isEmpty()) {
+            return work(api, "", topics, " for " + group, 0);
+        }
+        return fetches
+                ? new Request(
+                        api.verb,
+                        api.verb + " for " + group,
+                        Purpose.POLL,
+                        Access.of(CallEffect.READ, Access.ANY))
+                : setup(api);
     }
 
     private Request offsetCommit(Api api, KafkaFields fields) {
         boolean isInTransaction = api == Api.TXN_OFFSET_COMMIT;
-        if (isInTransaction) {
-            fields.string();
-        }
+        String transaction = isInTransaction ? fields.string() : "";
         String group = fields.string();
         fields.skip(isInTransaction ? 10 : 0);
         if (fields.since(isInTransaction ? 3 : 1)) {
@@ -236,12 +277,33 @@ final class Kafka implements Protocol {
                     fields.string();
                     return "offset " + offset;
                 };
-        return work(api, topics(api, fields, partition), " for " + group, 0);
+        return work(api, transaction, topics(api, fields, partition), " for " + group, 0);
     }
 
-    private static Request work(Api api, List<Topic> topics, String suffix, long id) {
+    private Request work(Api api, String transaction, List<Topic> topics, String suffix, long id) {
         String text = api.verb + " " + text(topics) + suffix;
-        return new Request(nameOf(api, topics.getFirst().name), text, Purpose.WORK, id);
+        Access alone =
+                Access.of(
+                        api == Api.PRODUCE ? CallEffect.PUBLISH : CallEffect.WRITE,
+                        topics.stream()
+                                .map(topic -> Texts.withoutNumbers(topic.name))
+                                .toArray(String[]::new));
+        return new Request(
+                nameOf(api, topics.getFirst().name),
+                text,
+                Purpose.WORK,
+                within(transaction, alone),
+                id);
+    }
+
+    /// @param transactionalId empty for a producer without transactions
+    private Access within(String transactionalId, Access alone) {
+        if (transactionalId.isEmpty()) {
+            return alone;
+        }
+        Transactions session = memory.session(name() + transactionalId);
+        session.open();
+        return session.next(alone);
     }
 
     private static String nameOf(Api api, String topic) {
@@ -262,7 +324,7 @@ final class Kafka implements Protocol {
 
     private String topicName(Api api, KafkaFields fields) {
         return fields.since(api.topicIdsSince)
-                ? topicNames.getOrDefault(fields.uuid(), "#")
+                ? memory.kafkaTopics.getOrDefault(fields.uuid(), "#")
                 : fields.string();
     }
 
@@ -294,6 +356,7 @@ final class Kafka implements Protocol {
         return switch (api) {
             case PRODUCE -> text(topics(api, fields, () -> producedPartition(fields)));
             case FETCH -> fetched(fields);
+            case SHARE_FETCH, SHARE_ACKNOWLEDGE -> toShareGroup(api, fields);
             case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> {
                 fields.skipSince(api == Api.OFFSET_COMMIT ? 3 : 0, 4);
                 topics(api, fields, () -> readError(fields));
@@ -364,6 +427,35 @@ final class Kafka implements Protocol {
         return records.isEmpty() ? Response.NIL : records;
     }
 
+    private String toShareGroup(Api api, KafkaFields fields) {
+        boolean fetches = api == Api.SHARE_FETCH;
+        fields.skip(4);
+        readError(fields);
+        fields.string();
+        fields.skipSince(fetches ? 1 : 2, 4);
+        String records = text(topics(api, fields, () -> sharedPartition(fetches, fields)));
+        if (!fetches) {
+            return "OK";
+        }
+        return records.isEmpty() ? Response.NIL : records;
+    }
+
+    private String sharedPartition(boolean hasRecords, KafkaFields fields) {
+        // A fetch has a second error, for its acknowledgements. The leader follows.
+        for (int left = hasRecords ? 2 : 1; left > 0; left--) {
+            readError(fields);
+            fields.string();
+        }
+        fields.skip(8);
+        fields.skipTaggedFields();
+        if (!hasRecords) {
+            return "";
+        }
+        String records = String.join("; ", fields.records());
+        fields.skipStructures(() -> fields.skip(18));
+        return records;
+    }
+
     private void learnTopicNames(KafkaFields fields) {
         fields.skip(4);
         fields.skipStructures(() -> {
@@ -378,7 +470,7 @@ final class Kafka implements Protocol {
         fields.skipStructures(() -> {
             fields.skip(2);
             String name = fields.string();
-            topicNames.put(fields.uuid(), name);
+            memory.kafkaTopics.put(fields.uuid(), name);
             fields.skip(1);
             fields.skipStructures(() -> {
                 // A partition: its error, index, leader and epoch, and three lists of replicas.

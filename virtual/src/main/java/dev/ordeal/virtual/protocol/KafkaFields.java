@@ -66,7 +66,7 @@ final class KafkaFields {
     }
 
     int length() {
-        return Math.max(0, isFlexible ? (int) varint(bytes) - 1 : int32());
+        return Math.max(0, isFlexible ? (int) Input.varint(bytes) - 1 : int32());
     }
 
     /// An array of structures. Of a message whose end was not kept, it has those that begin in time.
@@ -87,9 +87,11 @@ final class KafkaFields {
     }
 
     void skipTaggedFields() {
-        for (long left = isFlexible && bytes.hasRemaining() ? varint(bytes) : 0; left > 0; left--) {
-            varint(bytes);
-            Input.field(bytes, (int) varint(bytes));
+        for (long left = isFlexible && bytes.hasRemaining() ? Input.varint(bytes) : 0;
+                left > 0;
+                left--) {
+            Input.varint(bytes);
+            Input.field(bytes, (int) Input.varint(bytes));
         }
     }
 
@@ -122,8 +124,8 @@ final class KafkaFields {
     private static String record(ByteBuffer record) {
         // The attributes, the timestamp and the offset.
         record.get();
-        varint(record);
-        varint(record);
+        Input.varint(record);
+        Input.varint(record);
         String key = Texts.of(sized(record));
         String value = Texts.of(sized(record));
         return key.isEmpty() ? value : key + ": " + value;
@@ -131,18 +133,7 @@ final class KafkaFields {
 
     /// Inside a batch, lengths are zigzag-encoded, and -1 means null.
     private static ByteBuffer sized(ByteBuffer from) {
-        long length = varint(from);
+        long length = Input.varint(from);
         return Input.field(from, (length & 1) == 0 ? (int) (length >>> 1) : 0);
-    }
-
-    private static long varint(ByteBuffer from) {
-        long value = 0;
-        for (int shift = 0; ; shift += 7) {
-            byte next = from.get();
-            value |= (next & 0x7fL) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
     }
 }

@@ -31,7 +31,7 @@ final class MongoDb implements Protocol {
             Set.of(
                     ("find aggregate count distinct mapReduce insert update delete findAndModify bulkWrite"
                                     + " commitTransaction abortTransaction create createIndexes drop dropIndexes"
-                                    + " dropDatabase renameCollection")
+                                    + " dropDatabase renameCollection collMod convertToCapped applyOps")
                             .split(" "));
 
     /// These differ between equal requests, or say nothing about the data. So do all fields that begin with `$`.
@@ -45,10 +45,12 @@ final class MongoDb implements Protocol {
             Set.of("writeConcern", "startTransaction", "autocommit", "bypassDocumentValidation");
 
     private final Consumer<Decoded> out;
+    private final DecoderMemory memory;
     private final Map<Integer, Purpose> unanswered = new HashMap<>();
 
-    MongoDb(Consumer<Decoded> out) {
+    MongoDb(Consumer<Decoded> out, DecoderMemory memory) {
         this.out = out;
+        this.memory = memory;
     }
 
     /// A connection begins with a short message, whose length is little-endian.
@@ -66,11 +68,15 @@ final class MongoDb implements Protocol {
             return null;
         }
         ByteBuffer header = input.peek().order(LITTLE_ENDIAN);
-        Protocol.require(
-                header.getInt(12) == OP_MSG || header.getInt(12) == legacyOpCode,
-                "an uncompressed command");
+        int opCode = header.getInt(12);
+        boolean isCompressed = opCode == MongoCompression.OP_COMPRESSED;
+        Protocol.require(opCode == OP_MSG || opCode == legacyOpCode || isCompressed, "a command");
         ByteBuffer message = input.take(header.getInt(0));
-        return message == null ? null : message.order(LITTLE_ENDIAN).position(HEADER_BYTES);
+        if (message == null) {
+            return null;
+        }
+        message.order(LITTLE_ENDIAN).position(HEADER_BYTES);
+        return isCompressed ? MongoCompression.unwrap(message) : message;
     }
 
     /// The fields of the body, and after them the sequences of documents.
@@ -114,16 +120,20 @@ final class MongoDb implements Protocol {
         return true;
     }
 
-    private static Request request(List<Bson> fields, long id) {
+    private Request request(List<Bson> fields, long id) {
         String command = fields.getFirst().name().replace("findandmodify", "findAndModify");
         if (command.equals("getMore")) {
             // Change streams and tailable cursors wait in it.
             String collection = get(fields, "collection").map(Bson::string).orElse("");
             return new Request(
-                    nameOf(command, collection), command + " " + collection, Purpose.POLL, id);
+                    nameOf(command, collection),
+                    command + " " + collection,
+                    Purpose.POLL,
+                    Access.of(CallEffect.READ, Texts.withoutNumbers(collection)),
+                    id);
         }
         if (!WORK.contains(command)) {
-            return new Request(command, command, Purpose.SETUP, id);
+            return new Request(command, command, Purpose.SETUP, Access.NONE, id);
         }
         String collection = fields.getFirst().string();
         List<Bson> arguments = new ArrayList<>(shown(fields.subList(1, fields.size())));
@@ -136,7 +146,36 @@ final class MongoDb implements Protocol {
                         ? text
                         : text + " " + Texts.orNotDecoded(() -> Bson.json(arguments)),
                 Purpose.WORK,
+                inTransaction(access(verb(command, fields), collection), fields),
                 id);
+    }
+
+    /// A pipeline can look up other collections than its own.
+    private static Access access(String verb, String collection) {
+        return switch (verb) {
+            case "find", "count", "distinct" ->
+                    Access.of(CallEffect.READ, Texts.withoutNumbers(collection));
+            case "aggregate" -> Access.of(CallEffect.READ, Access.ANY);
+            case "insert", "update", "delete", "findAndModify" ->
+                    Access.of(CallEffect.WRITE, Texts.withoutNumbers(collection));
+            case "commitTransaction" -> Access.of(CallEffect.COMMIT);
+            case "abortTransaction" -> Access.of(CallEffect.ROLLBACK);
+            default -> Access.UNKNOWN;
+        };
+    }
+
+    /// Each command of a transaction has `autocommit: false` and the id of its session.
+    private Access inTransaction(Access alone, List<Bson> fields) {
+        if (get(fields, "autocommit").isEmpty()) {
+            return alone;
+        }
+        Transactions session =
+                memory.session(name() + get(fields, "lsid").map(Bson::json).orElse(""));
+        if (get(fields, "startTransaction").isPresent()) {
+            session.close();
+        }
+        session.open();
+        return session.next(alone);
     }
 
     /// A pipeline that ends with one of these stages writes, and is named after it.

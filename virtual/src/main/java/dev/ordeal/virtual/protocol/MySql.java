@@ -1,6 +1,5 @@
 package dev.ordeal.virtual.protocol;
 
-import dev.ordeal.virtual.protocol.Decoded.Purpose;
 import dev.ordeal.virtual.protocol.Decoded.Request;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -21,6 +20,8 @@ final class MySql implements Protocol {
     private static final long CLIENT_ZSTD_COMPRESSION = 1L << 26;
     private static final long CLIENT_QUERY_ATTRIBUTES = 1L << 27;
     private static final long MARIADB_CLIENT_CACHE_METADATA = 1L << 36;
+    private static final int SERVER_STATUS_IN_TRANS = 0x01;
+    private static final int SERVER_STATUS_AUTOCOMMIT = 0x02;
     private static final int SERVER_MORE_RESULTS_EXISTS = 0x08;
     private static final int SERVER_STATUS_CURSOR_EXISTS = 0x40;
 
@@ -60,6 +61,7 @@ final class MySql implements Protocol {
     private record Pending(int command, MySqlStatement statement) {}
 
     private final Consumer<Decoded> out;
+    private final Transactions transactions;
     private final Map<Integer, MySqlStatement> statements = new HashMap<>();
     private final Deque<Pending> pending = new ArrayDeque<>();
     private final SqlResult result = new SqlResult();
@@ -73,8 +75,9 @@ final class MySql implements Protocol {
 
     private int parameterDefinitionsLeft;
 
-    MySql(Consumer<Decoded> out) {
+    MySql(Consumer<Decoded> out, DecoderMemory memory) {
         this.out = out;
+        transactions = memory.newSession();
     }
 
     @Override
@@ -152,12 +155,12 @@ final class MySql implements Protocol {
 
     private void send(int command, MySqlStatement statement, List<@Nullable String> parameters) {
         pending.add(new Pending(command, statement));
-        out.accept(statement.sql.request(parameters));
+        out.accept(statement.sql.request(parameters, transactions));
     }
 
     private void setUp(int command, String name, MySqlStatement statement) {
         pending.add(new Pending(command, statement));
-        out.accept(new Request(name, name, Purpose.SETUP));
+        out.accept(Request.setup(name));
     }
 
     @Override
@@ -265,6 +268,10 @@ final class MySql implements Protocol {
         awaited = Awaited.RESPONSE;
         if ((status & SERVER_MORE_RESULTS_EXISTS) == 0) {
             finish();
+        }
+        if (pending.isEmpty()) {
+            transactions.setAutocommit((status & SERVER_STATUS_AUTOCOMMIT) != 0);
+            transactions.correct((status & SERVER_STATUS_IN_TRANS) != 0);
         }
     }
 

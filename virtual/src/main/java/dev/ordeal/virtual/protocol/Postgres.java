@@ -1,6 +1,5 @@
 package dev.ordeal.virtual.protocol;
 
-import dev.ordeal.virtual.protocol.Decoded.Purpose;
 import dev.ordeal.virtual.protocol.Decoded.Request;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -20,6 +19,9 @@ final class Postgres implements Protocol {
     private static final int SSL_REQUEST = 80877103;
     private static final int GSSENC_REQUEST = 80877104;
     private static final int CLEARTEXT_PASSWORD = 3;
+
+    /// The status in a ReadyForQuery outside a transaction.
+    private static final byte IDLE = 'I';
 
     private static final class Statement {
         final Sql sql;
@@ -49,6 +51,7 @@ final class Postgres implements Protocol {
     private record Pending(Awaited message, Portal portal) {}
 
     private final Consumer<Decoded> out;
+    private final Transactions transactions;
     private final Map<String, Statement> statements = new HashMap<>();
     private final Map<String, Portal> portals = new HashMap<>();
     private final Deque<Pending> pending = new ArrayDeque<>();
@@ -60,8 +63,9 @@ final class Postgres implements Protocol {
     private boolean hasStarted;
     private boolean awaitsPassword;
 
-    Postgres(Consumer<Decoded> out) {
+    Postgres(Consumer<Decoded> out, DecoderMemory memory) {
         this.out = out;
+        transactions = memory.newSession();
     }
 
     @Override
@@ -115,7 +119,7 @@ final class Postgres implements Protocol {
             Protocol.require(Texts.of(message).contains("user."), "a user");
             hasStarted = true;
             pending.add(new Pending(Awaited.QUERY, unknown));
-            out.accept(new Request(Request.CONNECT, Request.CONNECT, Purpose.SETUP));
+            out.accept(Request.setup(Request.CONNECT));
         }
         return message != null;
     }
@@ -153,7 +157,7 @@ final class Postgres implements Protocol {
 
     private void send(Awaited message, Portal portal) {
         pending.add(new Pending(message, portal));
-        out.accept(portal.statement.sql.request(portal.parameters));
+        out.accept(portal.statement.sql.request(portal.parameters, transactions));
     }
 
     @Override
@@ -185,7 +189,12 @@ final class Postgres implements Protocol {
             }
             case 'C', 'I', 's' -> commandComplete(Input.string(message));
             case 'E' -> error(message);
-            case 'Z' -> readyForQuery();
+            case 'Z' -> {
+                readyForQuery();
+                if (pending.isEmpty()) {
+                    transactions.correct(message.get() != IDLE);
+                }
+            }
             // The server ignores a Sync during COPY FROM STDIN.
             case 'G' -> pending.removeIf(each -> each.message == Awaited.SYNC);
             default -> Protocol.require(message.get(0) != 'W', "no replication");

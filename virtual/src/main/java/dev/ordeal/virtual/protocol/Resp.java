@@ -124,12 +124,14 @@ final class Resp implements Protocol {
     }
 
     private final Consumer<Decoded> out;
+    private final Transactions transactions;
     private final Parser client = new Parser();
     private final Parser server = new Parser();
     private boolean hasSubscribed;
 
-    Resp(Consumer<Decoded> out) {
+    Resp(Consumer<Decoded> out, DecoderMemory memory) {
         this.out = out;
+        transactions = memory.newSession();
     }
 
     @Override
@@ -188,7 +190,7 @@ final class Resp implements Protocol {
         String text = String.join(" ", words);
         Protocol.require(!UNPAIRED.matcher(text).lookingAt(), "a response for each command");
         if (SETUP.contains(command)) {
-            out.accept(new Decoded.Request(command, text, Purpose.SETUP));
+            out.accept(new Decoded.Request(command, text, Purpose.SETUP, Access.NONE));
             return;
         }
         boolean blocks =
@@ -196,7 +198,11 @@ final class Resp implements Protocol {
                         || (command.startsWith("XREAD") && after("BLOCK", 1, words) > 0);
         out.accept(
                 new Decoded.Request(
-                        nameOf(command, words), text, blocks ? Purpose.POLL : Purpose.WORK));
+                        nameOf(command, words),
+                        text,
+                        blocks ? Purpose.POLL : Purpose.WORK,
+                        transactions.next(
+                                RedisAccess.of(command, words.subList(1, words.size())))));
     }
 
     private static String nameOf(String command, List<String> words) {

@@ -27,7 +27,7 @@ final class Sql {
                     Pattern.DOTALL);
     private static final Pattern NUMBERED = Pattern.compile("\\$[0-9]{1,5}");
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?");
-    private static final Pattern IDENTIFIER = Pattern.compile("[\"`]?([\\p{L}_][^\"`']*)[\"`]?");
+    static final Pattern IDENTIFIER = Pattern.compile("[\"`]?([\\p{L}_][^\"`']*)[\"`]?");
     private static final Pattern SETUP =
             Pattern.compile(
                     "(?is)(set(?! (local |transaction |statement ))|show|use|discard|reset|deallocate)\\b[^;]*;?|select (1|@@.*|version\\(\\));?|;?");
@@ -41,6 +41,7 @@ final class Sql {
 
     private final boolean hasNumberedParameters;
     private final String name;
+    private final List<Access> statements = new ArrayList<>();
 
     private Sql(Matcher token, boolean hasNumberedParameters) {
         this.hasNumberedParameters = hasNumberedParameters;
@@ -52,7 +53,16 @@ final class Sql {
                 tokens.add(" ");
             }
         }
-        name = name(tokens.stream().filter(text -> !text.equals(" ")).toList());
+        List<String> words = tokens.stream().filter(text -> !text.equals(" ")).toList();
+        name = name(words);
+        int start = 0;
+        while (start < words.size()) {
+            int end = find(Set.of(";"), words, start);
+            if (end > start) {
+                statements.add(SqlAccess.of(words.subList(start, end)));
+            }
+            start = end + 1;
+        }
     }
 
     static Sql ofPostgres(String text) {
@@ -67,7 +77,7 @@ final class Sql {
         return Collections.frequency(tokens, "?");
     }
 
-    Decoded.Request request(List<@Nullable String> parameters) {
+    Decoded.Request request(List<@Nullable String> parameters, Transactions session) {
         StringBuilder filled = new StringBuilder();
         int next = 0;
         for (String token : tokens) {
@@ -85,8 +95,12 @@ final class Sql {
                             : token);
         }
         String text = filled.toString().strip();
+        Access access = Access.NONE;
+        for (Access statement : statements) {
+            access = access.and(session.next(statement));
+        }
         return new Decoded.Request(
-                name, text, SETUP.matcher(text).matches() ? Purpose.SETUP : Purpose.WORK);
+                name, text, SETUP.matcher(text).matches() ? Purpose.SETUP : Purpose.WORK, access);
     }
 
     private static String literal(@Nullable String value) {

@@ -1,6 +1,6 @@
 package dev.ordeal.virtual.world;
 
-import dev.ordeal.virtual.protocol.CallEffect;
+import dev.ordeal.virtual.protocol.Access;
 import dev.ordeal.virtual.protocol.ConnectionDecoder;
 import dev.ordeal.virtual.protocol.Decoded;
 import dev.ordeal.virtual.protocol.Decoded.Purpose;
@@ -52,7 +52,7 @@ final class Conversation {
         this.traffic = traffic;
         this.client = client;
         this.server = server;
-        decoder = new ConnectionDecoder(traffic.kafkaTopics);
+        decoder = new ConnectionDecoder(traffic.decoderMemory);
     }
 
     boolean isDecoded() {
@@ -73,6 +73,17 @@ final class Conversation {
             }
         }
         return main == null ? "" : Event.CALL + " " + main.name();
+    }
+
+    /// What all the requests of the write do that was [named][#nameCall] last. Null if it completes none, or only polls.
+    @Nullable Access accessOfCall() {
+        Access all = null;
+        for (Decoded decoded : announced) {
+            if (decoded instanceof Request request && request.purpose() != Purpose.POLL) {
+                all = all == null ? request.access() : all.and(request.access());
+            }
+        }
+        return all;
     }
 
     /// The name of the server's next write; empty if it begins no response.
@@ -100,7 +111,7 @@ final class Conversation {
     }
 
     private static boolean beginsTransaction(Request request) {
-        return CallEffect.of(request.name()) == CallEffect.BEGIN;
+        return request.name().equals("BEGIN") || request.name().equals("MULTI");
     }
 
     private void decodeAhead(byte[] bytes) {
@@ -178,10 +189,9 @@ final class Conversation {
                     }
                 }
                 case Decoded.Response response -> answerRequest(response);
-                case Decoded.Push(var name, var content) -> {
-                    // It counts as a poll that no thread has sent, and that is answered at once.
+                case Decoded.Push push -> {
                     Exchange.Step now = new Exchange.Step(traffic.step().nanos(), 0);
-                    answer(begin(new Request(name, name, Purpose.POLL, 0), now), content);
+                    answer(begin(push.asPoll(), now), push.content());
                 }
                 case Decoded.Credential(var value) -> traffic.keepCredential(value);
                 case Decoded.Encrypted(var protocol) ->

@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.world;
 
+import dev.ordeal.virtual.protocol.Access;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -503,6 +504,14 @@ public final class Endpoint {
         return isClient ? conversation.nameCall(bytes.get()) : conversation.nameReply();
     }
 
+    /// The [access][Event#access] of the write that was [named][#nameWrite] last.
+    public @Nullable Access accessOfWrite(byte[] head, int size) {
+        if (conversation == null || !conversation.isDecoded()) {
+            return isTlsControl(head, size) ? Access.NONE : Access.UNKNOWN;
+        }
+        return isClient ? conversation.accessOfCall() : null;
+    }
+
     /// Whether its bytes so far belong to a protocol that is decoded.
     public boolean hasKnownProtocol() {
         return conversation != null && conversation.followsProtocol();
@@ -511,6 +520,13 @@ public final class Endpoint {
     /// A record begins with its content type and the major version (RFC 8446, 5.1).
     private static boolean isTlsApplicationData(byte[] bytes) {
         return bytes.length > 1 && bytes[0] == 23 && bytes[1] == 3;
+    }
+
+    /// An alert, a handshake, or ChangeCipherSpec with the Finished of TLS 1.3, which have at most 80 bytes unless a request follows.
+    private static boolean isTlsControl(byte[] head, int size) {
+        return head.length > 1
+                && head[1] == 3
+                && (head[0] == 21 || head[0] == 22 || (head[0] == 20 && size <= 80));
     }
 
     public boolean leadsToWatched() {

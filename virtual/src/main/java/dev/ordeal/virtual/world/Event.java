@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.world;
 
+import dev.ordeal.virtual.protocol.Access;
+import org.jspecify.annotations.Nullable;
+
 /// Something that a watched program does, such as an fsync.
 ///
 /// @param kind the same for all events of one sort, on every machine and in every run: `fsync wal`, `log leads in term`
@@ -10,6 +13,8 @@ package dev.ordeal.virtual.world;
 ///     `send to :5432 <64`; otherwise empty
 /// @param peer the machine to which a message goes; otherwise empty
 /// @param isFromClient whether it is a message of the side that opened the connection
+/// @param access what a call may read and write; [Access#UNKNOWN] in both directions of a connection that is not decoded. Null for a poll,
+///     a part of a request, a decoded response, and what is no message
 public record Event(
         long nanos,
         String machine,
@@ -18,7 +23,8 @@ public record Event(
         String decoded,
         String group,
         String peer,
-        boolean isFromClient) {
+        boolean isFromClient,
+        @Nullable Access access) {
     /// The first words of the kinds: bytes to another watched program, bytes to anybody else, and a line of the log.
     public static final String SEND = "send";
 
@@ -34,7 +40,7 @@ public record Event(
     public static final String ENCRYPTED_CALL = CALL + " outside over TLS";
 
     public Event(long nanos, String machine, String kind, String line) {
-        this(nanos, machine, kind, line, "", "", "", false);
+        this(nanos, machine, kind, line, "", "", "", false, null);
     }
 
     /// Its kind, without the random part of a file name.

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The events of the watched programs. To watch draws nothing and sets no timer, so a run stays the same until a [Breakpoint] is hit.
 public final class Events {
-    private static final int MOST = 200_000;
+    public static final int MAX_RECORDED = 200_000;
 
     public final ProgramTimers timers = new ProgramTimers();
     public final SyscallCounter syscalls = new SyscallCounter();
@@ -54,7 +54,7 @@ public final class Events {
     ///
     /// @return where it must [#stop]; null: it goes on. If several are due, the others wait for their next event
     public @Nullable Breakpoint report(Event event) {
-        if (isRecording && recorded.size() < MOST) {
+        if (isRecording && recorded.size() < MAX_RECORDED) {
             recorded.add(event);
         }
         Breakpoint first = null;

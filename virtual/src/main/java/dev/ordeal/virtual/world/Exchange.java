@@ -1,6 +1,6 @@
 package dev.ordeal.virtual.world;
 
-import dev.ordeal.virtual.protocol.CallEffect;
+import dev.ordeal.virtual.protocol.Access;
 import dev.ordeal.virtual.protocol.Decoded;
 import dev.ordeal.virtual.protocol.Decoded.Purpose;
 import java.util.Locale;
@@ -50,7 +50,10 @@ final class Exchange {
         line.flag("noise", isNoise()).flag("poll", request.purpose() == Purpose.POLL);
         line.flag("oneWay", request.isOneWay());
         if (request.purpose() != Purpose.SETUP) {
-            line.put("effect", CallEffect.of(request.name()).name().toLowerCase(Locale.ROOT));
+            Access access = request.access();
+            line.put("effect", access.effect().name().toLowerCase(Locale.ROOT));
+            line.put("reads", access.reads()).put("writes", access.writes());
+            line.put("transaction", access.transaction());
         }
         line.put("name", request.name()).put("request", request.text());
         return response == null

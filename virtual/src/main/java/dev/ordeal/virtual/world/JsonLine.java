@@ -3,6 +3,7 @@ package dev.ordeal.virtual.world;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.HexFormat;
+import java.util.List;
 
 /// A flat JSON object on one line. This module is on the boot class path of tested JVMs, so it cannot bring a JSON library.
 final class JsonLine {
@@ -14,7 +15,23 @@ final class JsonLine {
     }
 
     JsonLine put(String name, String value) {
-        field(name).append('"');
+        field(name);
+        quote(value);
+        return this;
+    }
+
+    JsonLine put(String name, List<String> values) {
+        field(name).append('[');
+        for (int i = 0; i < values.size(); i++) {
+            text.append(i == 0 ? "" : ",");
+            quote(values.get(i));
+        }
+        text.append(']');
+        return this;
+    }
+
+    private void quote(String value) {
+        text.append('"');
         for (int i = 0; i < value.length(); i++) {
             char each = value.charAt(i);
             if (each < ' ' || Character.isSurrogate(each)) {
@@ -24,7 +41,6 @@ final class JsonLine {
             }
         }
         text.append('"');
-        return this;
     }
 
     /// Omits a flag that is not set.

@@ -1,15 +1,13 @@
 package dev.ordeal.virtual.world;
 
+import dev.ordeal.virtual.protocol.DecoderMemory;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// The messages between machines, for whoever explains a run afterwards. It only watches: it draws nothing and sets no timer, so a run is
@@ -20,8 +18,7 @@ public final class Traffic {
 
     private record EncryptedLink(String from, Message.End to, String protocol) {}
 
-    /// What the decoders of all connections have learned.
-    final Map<UUID, String> kafkaTopics = new HashMap<>();
+    final DecoderMemory decoderMemory = new DecoderMemory();
 
     private final Scheduler scheduler;
     private final FirstAndLast<Message> messages = new FirstAndLast<>(KEPT);

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -71,13 +70,13 @@ final class CapturedTrafficTest {
 
     /// One connection after the other.
     private static List<String> decode(List<Write> writes) {
-        Map<UUID, String> kafkaTopics = new HashMap<>();
+        DecoderMemory memory = new DecoderMemory();
         Map<String, ConnectionDecoder> decoders = new HashMap<>();
         Map<String, List<Decoded>> found = new TreeMap<>();
         for (Write write : writes) {
             ConnectionDecoder decoder =
                     decoders.computeIfAbsent(
-                            write.connection, first -> new ConnectionDecoder(kafkaTopics));
+                            write.connection, first -> new ConnectionDecoder(memory));
             found.computeIfAbsent(write.connection, first -> new ArrayList<>())
                     .addAll(
                             decoder.decode(
@@ -93,14 +92,24 @@ final class CapturedTrafficTest {
 
     private static String line(Decoded decoded) {
         return switch (decoded) {
-            case Decoded.Request(var name, var text, var purpose, long id) ->
-                    purpose + " [" + name + "] " + label(id) + text;
+            case Decoded.Request(var name, var text, var purpose, var access, long id) ->
+                    purpose + " [" + name + "] " + label(id) + text + describe(access);
             case Decoded.Response(var text, var failed, long id) ->
                     "  " + label(id) + (failed ? "failed: " : "") + text;
-            case Decoded.Push(var name, var content) -> "PUSH [" + name + "]" + line(content);
+            case Decoded.Push(var name, var queue, var content) ->
+                    "PUSH [" + name + "]" + line(content);
             case Decoded.Credential(var value) -> "credential " + value;
             case Decoded.Encrypted(var protocol) -> ("encrypted " + protocol).strip();
         };
+    }
+
+    private static String describe(Access access) {
+        if (access.equals(Access.NONE)) {
+            return "";
+        }
+        return "  => %s %s %s".formatted(access.effect(), access.reads(), access.writes())
+                + (access.transaction() == 0 ? "" : " in " + access.transaction())
+                + (access.commits() ? " commits" : "");
     }
 
     private static String label(long id) {
@@ -201,7 +210,7 @@ final class CapturedTrafficTest {
     @Test
     void anInlineCommandIsRespOnlyWithItsCarriageReturn() {
         assertThat(decode(List.of(new Write(true, UTF_8.encode("GET last\r\n")))))
-                .containsExactly("WORK [GET last] GET last");
+                .containsExactly("WORK [GET last] GET last  => READ [last] []");
         assertThat(decode(List.of(new Write(true, UTF_8.encode("GET last\n"))))).isEmpty();
     }
 
@@ -221,7 +230,7 @@ final class CapturedTrafficTest {
                                         all.part(1_500_000, 2_000_000),
                                         all.part(2_000_000, all.length()))))
                 .hasSize(2)
-                .endsWith("WORK [EXEC] EXEC")
+                .endsWith("WORK [EXEC] EXEC  => COMMIT [] []")
                 .isEqualTo(decode(List.of(all)));
     }
 }

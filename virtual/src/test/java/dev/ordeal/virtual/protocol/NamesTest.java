@@ -6,25 +6,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class NamesTest {
-    @ParameterizedTest
-    @CsvSource({
-        "SELECT orders, READ",
-        "find orders, READ",
-        "findAndModify orders, WRITE",
-        "$out orders, WRITE",
-        "GETDEL cart, WRITE",
-        "basic.ack orders, WRITE",
-        "OffsetCommit orders, WRITE",
-        "basic.publish events/order.created, PUBLISH",
-        "Produce orders, PUBLISH",
-        "commitTransaction, COMMIT",
-        "EndTxn commit, COMMIT",
-        "EndTxn abort, ROLLBACK",
-        "MULTI, BEGIN"
-    })
-    void theNameOfACallTellsItsEffect(String name, CallEffect effect) {
-        assertThat(CallEffect.of(name)).isEqualTo(effect);
-    }
 
     @ParameterizedTest
     @CsvSource({

@@ -157,7 +157,8 @@ final class ConversationTest {
                         "call INCR seat:#",
                         "send to :7000 <32",
                         "two",
-                        true);
+                        true,
+                        null);
         assertThat(new Breakpoint(kind, any -> true, 1, 0, false, call -> {}).count(event))
                 .isEqualTo(stops);
     }

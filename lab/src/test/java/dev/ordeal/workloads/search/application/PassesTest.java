@@ -3,12 +3,14 @@ package dev.ordeal.workloads.search.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.virtual.protocol.Access;
+import dev.ordeal.virtual.protocol.CallEffect;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Rng;
-import dev.ordeal.workloads.search.application.EventPoint.Role;
 import dev.ordeal.workloads.search.application.Passes.Status;
 import dev.ordeal.workloads.search.application.Passes.Turn;
 import dev.ordeal.workloads.search.guided.Space;
+import dev.ordeal.workloads.search.trace.Role;
 import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,6 +44,7 @@ final class PassesTest {
 
     private static EventPoint point(
             String kind, String service, String event, Role role, String peer) {
+        List<String> table = Stream.of(event.split(" ")).skip(2).toList();
         return new EventPoint(
                 new Site(service, event),
                 kind,
@@ -52,7 +55,13 @@ final class PassesTest {
                 List.of(),
                 false,
                 false,
-                false);
+                false,
+                new Access(
+                        role == Role.READ ? CallEffect.READ : CallEffect.WRITE,
+                        table,
+                        role == Role.READ ? List.of() : table,
+                        0,
+                        false));
     }
 
     private Passes passes(Share share) throws IOException {
@@ -191,7 +200,8 @@ final class PassesTest {
                             List.of("buy"),
                             false,
                             /* isLate= */ true,
-                            false));
+                            false,
+                            Access.NONE));
         }
 
         assertThat(planFirstPass(passes(points, Share.ALL)))

@@ -87,11 +87,11 @@ final class SerialSearchTest {
     }
 
     private static SerialLesson surveyed(List<Episode> episodes) {
-        List<RequestTrace.Point> holds =
+        List<StrikePoints.Point> holds =
                 Stream.of(FIRST_WRITE, SECOND_WRITE)
-                        .map(event -> new RequestTrace.Point("api", event, 1, "db", false))
+                        .map(event -> new StrikePoints.Point("api", event, 1, 0))
                         .toList();
-        RequestTrace trace = new RequestTrace(holds, List.of(), true, 1);
+        StrikePoints trace = new StrikePoints(holds, List.of(), true, 1);
         Map<String, SerialLesson.Sample> samples =
                 episodes.stream()
                         .filter(episode -> episode.first() != null)

@@ -286,7 +286,7 @@ public final class BurstPlan {
                 !(cell.fault() instanceof CallFault)
                         && !losesReply
                         && rng.percent(
-                                cell.column() == GridFault.PAUSE && !site.onlyReads()
+                                cell.column() == GridFault.PAUSE && !calibration.onlyReads(site)
                                         ? Weights.PAUSE_AFTER_WRITE_PERCENT
                                         : Weights.AFTER_EVENT_PERCENT);
         return new Trigger(site.event(), nth, isAfter).at(service);

@@ -18,9 +18,11 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.search.strategy.Weights;
+import dev.ordeal.workloads.search.trace.Step;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -60,9 +62,16 @@ public record Calibration(
     private static final long MAX_DELAY_NANOS = 10 * MILLI;
 
     /// The kind of operation after which a site first showed.
-    public record Cause(Site site, String operation) implements Serializable {}
+    ///
+    /// @param onlyReads whether none of its calls could write, so that a fault there is less likely to matter
+    public record Cause(Site site, String operation, boolean onlyReads) implements Serializable {}
 
-    static Calibration of(Outcome survey, Services services, Map<Site, Long> sites) {
+    static Calibration of(Outcome survey, Services services, List<Step> steps) {
+        Map<Site, List<Step>> sites =
+                steps.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Site::of, LinkedHashMap::new, Collectors.toList()));
         History history = survey.history();
         long loadNanos = Features.phaseNanos(history, RunPhase.LOAD);
         long healNanos = Features.phaseNanos(history, RunPhase.HEAL);
@@ -73,10 +82,14 @@ public record Calibration(
             }
         }
         List<Cause> causes = new ArrayList<>();
-        sites.forEach((site, nanos) -> {
-            var latest = load.floorEntry(nanos);
+        sites.forEach((site, equal) -> {
+            var latest = load.floorEntry(equal.getFirst().nanos());
             if (latest != null) {
-                causes.add(new Cause(site, latest.getValue().f()));
+                causes.add(
+                        new Cause(
+                                site,
+                                latest.getValue().f(),
+                                equal.stream().allMatch(Step::onlyReads)));
             }
         });
         // The first operations of each kind ran alone.
@@ -184,6 +197,10 @@ public record Calibration(
         return Math.min(
                 RunSpec.MAX_TIMEOUT.toNanos(),
                 15 * operationNanosAt(timing) + rng.logBetween(SECOND, 8 * SECOND));
+    }
+
+    boolean onlyReads(Site site) {
+        return causes.stream().anyMatch(cause -> cause.onlyReads && cause.site.equals(site));
     }
 
     Optional<String> operationBefore(Site site) {

@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.search.application;
 
+import dev.ordeal.virtual.protocol.Access;
+import dev.ordeal.workloads.search.trace.Role;
 import java.io.Serializable;
 import java.util.List;
 
@@ -22,36 +24,9 @@ public record EventPoint(
         List<String> preparation,
         boolean needsNewClient,
         boolean isLate,
-        boolean followsPoll)
+        boolean followsPoll,
+        Access access)
         implements Serializable {
-    /// What the event does. A reply has the role of its call.
-    public enum Role {
-        COMMIT,
-        /// A write outside a transaction, a published message, or a message that was not decoded.
-        WRITE,
-        /// A crash after any write of a transaction leaves the same state, so this one stands for the others.
-        FIRST_IN_TRANSACTION,
-        LATER_IN_TRANSACTION,
-        READ,
-        /// To a client.
-        ANSWER,
-        /// An fsync or a rename.
-        SYNC,
-        /// Any other change of a file that lasts.
-        FILE,
-        /// A poll, a handshake, a temporary file, or what only a start or a fault causes.
-        INCIDENTAL,
-        /// The fault comes at a time.
-        NO_EVENT;
-
-        boolean isEffect() {
-            return this == COMMIT || this == WRITE || this == FIRST_IN_TRANSACTION;
-        }
-
-        boolean changesData() {
-            return isEffect() || this == SYNC || this == FILE;
-        }
-    }
 
     static EventPoint of(Site site, String operation, Role role) {
         return new EventPoint(
@@ -64,7 +39,8 @@ public record EventPoint(
                 List.of(),
                 false,
                 true,
-                false);
+                false,
+                Access.NONE);
     }
 
     public String service() {
@@ -82,11 +58,17 @@ public record EventPoint(
                 + (needsNewClient ? "a log-in" : operation);
     }
 
-    /// The table, key or queue of a call, as far as its name tells; otherwise only its server.
-    String subject() {
-        String[] words = site.event().split(" ", -1);
-        return site.isAmbiguous() || words.length != 3 || words[2].startsWith("/")
-                ? peer
-                : peer + " " + words[2];
+    /// Whether it may change what the call or the file of another point uses.
+    boolean affects(EventPoint other) {
+        if (site.kind() == Site.Kind.DISK) {
+            return role.changesData()
+                    && other.site.kind() == Site.Kind.DISK
+                    && service().equals(other.service());
+        }
+        return !isReply
+                && !other.isReply
+                && role != Role.READ
+                && peer.equals(other.peer)
+                && access.affects(other.access);
     }
 }

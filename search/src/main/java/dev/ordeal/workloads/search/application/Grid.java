@@ -54,7 +54,7 @@ public final class Grid {
     private final List<GridFault.Ending> endings =
             new ArrayList<>(List.of(GridFault.Ending.values()));
 
-    private List<String> callers = List.of();
+    private Calibration calibration = Calibration.ASSUMED;
     private int turns;
     private int pairTries;
 
@@ -115,7 +115,7 @@ public final class Grid {
 
     /// Learns who calls, and leaves out the services that end before the load.
     public void calibrate(Calibration calibration) {
-        callers = calibration.callers();
+        this.calibration = calibration;
         timesPlanned
                 .keySet()
                 .removeIf(cell -> calibration.completed().contains(cell.site().service()));
@@ -279,7 +279,7 @@ public final class Grid {
 
     /// These come last in a try: a caller that cannot reconnect to its database would be cured by its own restart.
     private boolean restartsCallee(Combination cell) {
-        return cell.column().restarts() && !callers.contains(cell.site().service());
+        return cell.column().restarts() && !calibration.callers().contains(cell.site().service());
     }
 
     /// Those that were planned least come first. Services take turns, so that one with many events does not keep the others waiting.
@@ -306,13 +306,13 @@ public final class Grid {
     private boolean isPromising(Combination cell) {
         Site site = cell.site();
         GridFault column = cell.column();
-        return !site.onlyReads()
+        return !calibration.onlyReads(site)
                 && switch (site.kind()) {
                     case CALL ->
                             column != GridFault.PARTITION
                                     && column != GridFault.POWER
                                     && (site.event().startsWith(Event.CALL)
-                                            || callers.contains(site.service()));
+                                            || calibration.callers().contains(site.service()));
                     case REPLY -> column == GridFault.LATE_MESSAGE || column == GridFault.PARTITION;
                     case IDLE ->
                             column == GridFault.FORGOTTEN_CONNECTIONS

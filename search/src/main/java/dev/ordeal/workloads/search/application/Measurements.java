@@ -14,7 +14,11 @@ import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.coverage.Features;
 import dev.ordeal.workloads.search.serial.SerialLesson;
+import dev.ordeal.workloads.search.trace.Role;
+import dev.ordeal.workloads.search.trace.RunTrace;
+import dev.ordeal.workloads.search.trace.Step;
 import java.io.Serializable;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +60,16 @@ public record Measurements(
         History history = outcome.history();
         Services services = plan.spec().services();
         boolean isApplication = plan.isApplicationTry() && outcome.cut() == null;
-        Map<Site, Long> sites =
+        LongPredicate isUnderLoad = underLoad(plan, history);
+        List<Step> steps =
                 isApplication
-                        ? Site.allOf(outcome.trace().events(), services, underLoad(plan, history))
-                        : Map.of();
+                        ? RunTrace.ofApplication(outcome.trace().events(), services)
+                                .between(0, Long.MAX_VALUE)
+                                .steps()
+                                .stream()
+                                .filter(step -> isUnderLoad.test(step.nanos()))
+                                .toList()
+                        : List.of();
         return new Measurements(
                 active(history),
                 longestFault(history),
@@ -75,9 +85,14 @@ public record Measurements(
                                 .distinct()
                                 .toList()
                         : List.of(),
-                LastingFiles.of(sites.keySet()).temporaryLast(sites.keySet()),
+                // Temporary files come last, since a grid has room for only so many sites.
+                steps.stream()
+                        .sorted(Comparator.comparing(step -> step.role() == Role.INCIDENTAL))
+                        .map(Site::of)
+                        .distinct()
+                        .toList(),
                 isApplication && plan.strikes().isEmpty()
-                        ? Calibration.of(outcome, services, sites)
+                        ? Calibration.of(outcome, services, steps)
                         : null,
                 isApplication ? null : StartCost.of(plan, outcome).orElse(null),
                 Profile.of(plan, outcome).orElse(null),

@@ -5,6 +5,7 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.application.Experiment.Group;
 import dev.ordeal.workloads.search.application.Ranking.Rank;
+import dev.ordeal.workloads.search.trace.Role;
 import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -235,7 +236,7 @@ public final class Passes {
         int delay =
                 counts.rank != Rank.LATER
                         ? 0
-                        : experiment.point().role() == EventPoint.Role.INCIDENTAL ? 2 : 1;
+                        : experiment.point().role() == Role.INCIDENTAL ? 2 : 1;
         return delay + earlier(experiment) + counts.planned + counts.finished + 2 * counts.missed;
     }
 

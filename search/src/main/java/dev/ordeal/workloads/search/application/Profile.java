@@ -2,7 +2,7 @@ package dev.ordeal.workloads.search.application;
 
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.search.application.EventPoint.Role;
+import dev.ordeal.workloads.search.trace.Role;
 import java.io.Serializable;
 import java.util.Comparator;
 import java.util.List;

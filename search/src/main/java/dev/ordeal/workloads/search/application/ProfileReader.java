@@ -6,14 +6,15 @@ import dev.ordeal.checker.EpisodeRecord;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.nemesis.system.Services;
-import dev.ordeal.virtual.protocol.CallEffect;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.virtual.world.ProgramTimers;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Scenario;
-import dev.ordeal.workloads.search.application.EventPoint.Role;
-import dev.ordeal.workloads.search.application.SurveyedRequest.Step;
+import dev.ordeal.workloads.search.trace.RequestTrace;
+import dev.ordeal.workloads.search.trace.Role;
+import dev.ordeal.workloads.search.trace.RunTrace;
+import dev.ordeal.workloads.search.trace.Step;
 import dev.ordeal.workloads.workload.DescribedWorkload;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,8 +33,9 @@ import java.util.stream.Stream;
 final class ProfileReader {
     private static final long SECOND = 1_000 * MILLI;
 
-    /// Of a longer series of equal events, such as the parts of a stream, only these and the last one are points.
-    private static final int FIRST_OCCURRENCES = 8;
+    /// Of a longer series of equal events, only these and the last one are in the first pass. The others are points if they may write
+    /// to another service, or sync a file.
+    static final int FIRST_OCCURRENCES = 8;
 
     /// About what a thread does when a timer wakes it.
     private static final long CALLS_PER_WAKE_UP = 5;
@@ -41,13 +43,45 @@ final class ProfileReader {
     private final Outcome outcome;
     private final Services services;
     private final List<String> kinds;
-    private final List<SiteEvent> events;
+
     private final Set<Site> polls;
-    private final LastingFiles files;
-    private final List<SurveyedRequest> requests = new ArrayList<>();
+
+    private final List<Request> requests = new ArrayList<>();
 
     /// The events of all episodes, without those that open a key.
-    private final List<SiteEvent> underLoad = new ArrayList<>();
+    private final List<Step> underLoad = new ArrayList<>();
+
+    /// One request of the survey.
+    ///
+    /// @param trace without the polls after its answer
+    private record Request(
+            String purpose, Operation operation, RequestTrace trace, List<Step> withPolls) {
+        String kind() {
+            return operation.f();
+        }
+
+        List<Step> steps() {
+            return trace.steps();
+        }
+
+        long count(Site site) {
+            return steps().stream().map(Site::of).filter(site::equals).count();
+        }
+
+        boolean changesData() {
+            return steps().stream().anyMatch(step -> step.role().changesData());
+        }
+
+        /// See [EventPoint].
+        boolean followsPoll(Step step) {
+            return step.isCall()
+                    && withPolls.subList(0, withPolls.indexOf(step)).reversed().stream()
+                            .filter(earlier ->
+                                    earlier.isCall() && earlier.service().equals(step.service()))
+                            .takeWhile(earlier -> !trace.has(earlier))
+                            .anyMatch(poll -> poll.role().isEffect());
+        }
+    }
 
     static Optional<Profile> read(Scenario survey, Outcome outcome) {
         List<EpisodeRecord> episodes = EpisodeRecord.allIn(outcome.history());
@@ -65,38 +99,36 @@ final class ProfileReader {
         this.outcome = outcome;
         services = survey.spec().services();
         kinds = Survey.kinds((DescribedWorkload) survey.spec().workload());
-        events = SiteEvent.allOf(outcome.trace().events(), services);
-        files = LastingFiles.of(events.stream().map(SiteEvent::site).toList());
+        RunTrace run = RunTrace.ofApplication(outcome.trace().events(), services);
         EpisodeRecord idle = episodes.getLast();
         polls =
-                between(idle.beginNanos(), idle.endNanos()).stream()
-                        .map(SiteEvent::site)
+                run.between(idle.beginNanos(), idle.endNanos()).steps().stream()
+                        .map(Site::of)
                         .collect(Collectors.toSet());
         History history = outcome.history();
         for (EpisodeRecord episode : episodes) {
             List<Operation> sent = episode.requests(history);
-            List<SiteEvent> caused =
-                    between(
-                            sent.isEmpty()
-                                    ? episode.requestsNanos()
-                                    : sent.getFirst().invokedNanos(),
-                            episode.endNanos());
-            underLoad.addAll(caused);
+            RequestTrace caused =
+                    sent.isEmpty()
+                            ? run.between(episode.requestsNanos(), episode.endNanos())
+                            : run.ofRequest(
+                                    sent.getFirst().invokedNanos(),
+                                    sent.getFirst().returnedNanos(),
+                                    episode.endNanos());
+            underLoad.addAll(caused.steps());
             if (sent.size() == 1) {
                 requests.add(
-                        SurveyedRequest.of(
-                                episode.purpose(), sent.getFirst(), caused, polls, files));
+                        new Request(
+                                episode.purpose(),
+                                sent.getFirst(),
+                                caused.keeping(step ->
+                                        !caused.isLate(step) || !polls.contains(Site.of(step))),
+                                caused.steps()));
             }
         }
     }
 
-    private List<SiteEvent> between(long fromNanos, long toNanos) {
-        return events.stream()
-                .filter(event -> event.nanos() >= fromNanos && event.nanos() <= toNanos)
-                .toList();
-    }
-
-    private List<SurveyedRequest> requests(String purpose) {
+    private List<Request> requests(String purpose) {
         return requests.stream().filter(request -> request.purpose().equals(purpose)).toList();
     }
 
@@ -112,10 +144,10 @@ final class ProfileReader {
         points.addAll(pointsOfLogIn());
         long lateNanos =
                 regular()
-                        .flatMap(request ->
+                        .flatMapToLong(request ->
                                 request.steps().stream()
-                                        .filter(step -> step.isCall() && isRepeated(request, step)))
-                        .mapToLong(Step::lateNanos)
+                                        .filter(step -> step.isCall() && isRepeated(request, step))
+                                        .mapToLong(request.trace::lateNanos))
                         .max()
                         .orElse(0);
         Map<String, List<String>> callers = callers(points);
@@ -129,8 +161,8 @@ final class ProfileReader {
     /// Whether the requests on the fresh key ended as those on the known one, and changed as much. The first round may have done work that
     /// is needed only once.
     private boolean takesFreshKeys() {
-        List<SurveyedRequest> known = requests(Survey.KNOWN_KEY);
-        List<SurveyedRequest> fresh = requests(Survey.FRESH_KEY);
+        List<Request> known = requests(Survey.KNOWN_KEY);
+        List<Request> fresh = requests(Survey.FRESH_KEY);
         if (known.size() != 2 * kinds.size() || fresh.size() != known.size()) {
             return false;
         }
@@ -144,38 +176,41 @@ final class ProfileReader {
                         .allMatch(second ->
                                 second.steps().stream()
                                         .filter(step ->
-                                                step.lateNanos() == 0
+                                                !second.trace.isLate(step)
                                                         && step.role().isEffect()
                                                         && known.get(kinds.indexOf(second.kind()))
+                                                                .trace
                                                                 .has(step))
                                         .allMatch(step ->
                                                 fresh.stream()
                                                         .anyMatch(request ->
-                                                                request.count(step.site()) > 0)));
+                                                                request.count(Site.of(step)) > 0)));
     }
 
-    private static Predicate<SurveyedRequest> isOkOf(String kind) {
-        return request -> request.kind().equals(kind) && request.isOk();
+    private static Predicate<Request> isOkOf(String kind) {
+        return request ->
+                request.kind().equals(kind)
+                        && request.operation.outcome() == dev.ordeal.checker.history.Outcome.OK;
     }
 
     /// The requests of clients that had logged in.
-    private Stream<SurveyedRequest> regular() {
+    private Stream<Request> regular() {
         return requests.stream().filter(request -> !request.purpose().equals(Survey.NEW_CLIENT));
     }
 
-    private boolean isRepeated(SurveyedRequest request, Step step) {
+    private boolean isRepeated(Request request, Step step) {
         return regular()
-                        .filter(other -> other.kind().equals(request.kind()) && other.has(step))
+                        .filter(other ->
+                                other.kind().equals(request.kind()) && other.trace.has(step))
                         .count()
                 > 1;
     }
 
     /// Each with the shortest preparation with which it was seen.
     private List<EventPoint> pointsOf(String kind, boolean takesFreshKeys) {
-        List<SurveyedRequest> inOrder =
-                requests(takesFreshKeys ? Survey.FRESH_KEY : Survey.KNOWN_KEY);
+        List<Request> inOrder = requests(takesFreshKeys ? Survey.FRESH_KEY : Survey.KNOWN_KEY);
         Map<List<?>, EventPoint> points = new LinkedHashMap<>();
-        for (SurveyedRequest request :
+        for (Request request :
                 Stream.concat(requests(Survey.ALONE).stream(), inOrder.stream()).toList()) {
             if (!request.kind().equals(kind)) {
                 continue;
@@ -184,62 +219,65 @@ final class ProfileReader {
                     inOrder
                             .subList(0, takesFreshKeys ? Math.max(0, inOrder.indexOf(request)) : 0)
                             .stream()
-                            .filter(SurveyedRequest::changesData)
-                            .map(SurveyedRequest::kind)
+                            .filter(Request::changesData)
+                            .map(Request::kind)
                             .toList();
             request.steps().stream()
                     .filter(step -> step.role() != Role.INCIDENTAL && isRepeated(request, step))
-                    .filter(step ->
-                            step.nth() <= FIRST_OCCURRENCES
-                                    || step.nth() == request.count(step.site()))
+                    .filter(step -> isPoint(step) || step.nth() == request.count(Site.of(step)))
                     .forEach(step ->
                             points.putIfAbsent(
-                                    List.of(step.site(), step.nth()),
-                                    point(step, kind, preparation, false)));
+                                    List.of(Site.of(step), step.nth()),
+                                    point(step, request, preparation, false)));
         }
         return List.copyOf(points.values());
     }
 
     /// A log-in comes before the operation, so it has the first occurrences of an event that both cause.
     private List<EventPoint> pointsOfLogIn() {
-        List<SurveyedRequest> newClients = requests(Survey.NEW_CLIENT);
+        List<Request> newClients = requests(Survey.NEW_CLIENT);
         if (newClients.isEmpty()) {
             return List.of();
         }
-        SurveyedRequest last = newClients.getLast();
+        Request last = newClients.getLast();
         return last.steps().stream()
                 .filter(step ->
-                        step.role() != Role.INCIDENTAL
-                                && step.lateNanos() == 0
-                                && step.nth() <= FIRST_OCCURRENCES)
+                        step.role() != Role.INCIDENTAL && !last.trace.isLate(step) && isPoint(step))
                 .filter(step -> {
                     long ofOperation =
                             regular()
                                     .filter(request -> request.kind().equals(last.kind()))
-                                    .mapToLong(request -> request.count(step.site()))
+                                    .mapToLong(request -> request.count(Site.of(step)))
                                     .max()
                                     .orElse(0);
                     return newClients.stream()
                             .allMatch(request ->
-                                    step.nth() <= request.count(step.site()) - ofOperation);
+                                    step.nth() <= request.count(Site.of(step)) - ofOperation);
                 })
-                .map(step -> point(step, last.kind(), List.of(), true))
+                .map(step -> point(step, last, List.of(), true))
                 .toList();
     }
 
+    private static boolean isPoint(Step step) {
+        return step.nth() <= FIRST_OCCURRENCES
+                || step.access().mayWrite()
+                || step.role() == Role.SYNC;
+    }
+
     private static EventPoint point(
-            Step step, String kind, List<String> preparation, boolean needsNewClient) {
+            Step step, Request request, List<String> preparation, boolean needsNewClient) {
         return new EventPoint(
-                step.site(),
-                kind,
+                Site.of(step),
+                request.kind(),
                 step.nth(),
                 step.role(),
-                step.isReply(),
+                step.kind() == Step.Kind.REPLY,
                 step.peer(),
                 preparation,
                 needsNewClient,
-                step.lateNanos() > 0,
-                step.followsPoll());
+                request.trace.isLate(step),
+                request.followsPoll(step),
+                step.access());
     }
 
     /// The sites that belong to no kind. A change that came several times, but never in idle time, is work that a slow poll has picked up.
@@ -252,30 +290,28 @@ final class ProfileReader {
                         .map(EventPoint::operation)
                         .findFirst()
                         .orElse(kinds.getFirst());
-        Map<Site, List<SiteEvent>> bySite =
+        Map<Site, List<Step>> bySite =
                 underLoad.stream()
-                        .filter(event -> !taken.contains(event.site()))
+                        .filter(event -> !taken.contains(Site.of(event)))
                         .collect(
                                 Collectors.groupingBy(
-                                        SiteEvent::site, LinkedHashMap::new, Collectors.toList()));
+                                        Site::of, LinkedHashMap::new, Collectors.toList()));
         List<EventPoint> points = new ArrayList<>();
         bySite.forEach((site, all) -> {
-            SiteEvent first = all.getFirst();
+            Step first = all.getFirst();
             boolean isLateWork =
                     first.isCall()
                             && all.size() > 1
                             && !polls.contains(site)
                             && requests.stream()
-                                    .flatMap(request -> request.steps().stream())
-                                    .noneMatch(step ->
-                                            step.site().equals(site) && step.lateNanos() == 0)
+                                    .flatMap(request ->
+                                            request.steps().stream()
+                                                    .filter(step -> !request.trace.isLate(step)))
+                                    .map(Site::of)
+                                    .noneMatch(site::equals)
                             && requests.stream().anyMatch(request -> request.count(site) > 0)
-                            && Set.of(CallEffect.WRITE, CallEffect.PUBLISH, CallEffect.COMMIT)
-                                    .contains(SurveyedRequest.effectOf(site));
-            boolean isSync =
-                    site.kind() == Site.Kind.DISK
-                            && files.roleOf(site) == Role.SYNC
-                            && all.size() > 1;
+                            && all.stream().anyMatch(step -> step.role() != Role.READ);
+            boolean isSync = first.role() == Role.SYNC && all.size() > 1;
             Role role = isSync ? Role.SYNC : isLateWork ? Role.WRITE : Role.INCIDENTAL;
             points.add(
                     new EventPoint(
@@ -283,12 +319,13 @@ final class ProfileReader {
                             kind,
                             1,
                             role,
-                            first.isReply(),
+                            first.kind() == Step.Kind.REPLY,
                             first.peer(),
                             List.of(),
                             false,
                             true,
-                            false));
+                            false,
+                            first.access()));
         });
         return points;
     }
@@ -321,17 +358,17 @@ final class ProfileReader {
     }
 
     private List<Site> backgroundWork(String kind, Set<String> onTheWay) {
-        List<SurveyedRequest> done = requests.stream().filter(isOkOf(kind)).toList();
+        List<Request> done = requests.stream().filter(isOkOf(kind)).toList();
         Map<String, Site> lastByService = new TreeMap<>();
         if (done.size() > 1) {
             done.getLast().steps().stream()
                     .filter(step ->
                             step.isCall()
-                                    && !onTheWay.contains(step.site().service())
-                                    && !polls.contains(step.site()))
+                                    && !onTheWay.contains(step.service())
+                                    && !polls.contains(Site.of(step)))
                     .filter(step ->
-                            done.stream().allMatch(request -> request.count(step.site()) > 0))
-                    .forEach(step -> lastByService.put(step.site().service(), step.site()));
+                            done.stream().allMatch(request -> request.count(Site.of(step)) > 0))
+                    .forEach(step -> lastByService.put(step.service(), Site.of(step)));
         }
         return List.copyOf(lastByService.values());
     }

@@ -3,14 +3,14 @@ package dev.ordeal.workloads.search.application;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
-import dev.ordeal.workloads.search.application.EventPoint.Role;
+import dev.ordeal.workloads.search.trace.Role;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Lists all experiments for a [Profile], and decides which of them belong to the first pass.
 final class Ranking {
@@ -23,7 +23,7 @@ final class Ranking {
         LATER
     }
 
-    /// Of the equal events of one request, so many are in the first pass. Calls that are decoded always are.
+    /// Of the equal events of one request, so many are in the first pass. Calls that are decoded have a higher limit.
     private static final int OCCURRENCES = 3;
 
     private static final int NODES_OF_FAILOVERS = 3;
@@ -34,6 +34,7 @@ final class Ranking {
     private final List<Fault> allowed;
     private final Services services;
     private final Set<List<?>> seen = new HashSet<>();
+    private final Map<String, List<String>> rivals = new HashMap<>();
 
     Ranking(Profile profile, List<String> kinds, List<Fault> allowed, Services services) {
         this.profile = profile;
@@ -152,30 +153,27 @@ final class Ranking {
 
     /// The other kinds that change something which the operation of this point uses.
     private List<String> rivalsOf(EventPoint point) {
-        Set<String> used =
-                profile.pointsOf(point.operation()).stream()
-                        .filter(own -> !own.isReply())
-                        .map(Ranking::subject)
-                        .collect(Collectors.toSet());
-        return kinds.stream()
-                .filter(kind -> !kind.equals(point.operation()))
-                .filter(kind ->
-                        profile.pointsOf(kind).stream()
-                                .filter(other -> !other.isReply() && other.role() != Role.COMMIT)
-                                // The files of a database say nothing about what a request uses.
-                                .filter(other -> !profile.isDecodedServer(other.service()))
-                                .anyMatch(other ->
-                                        (other.role().changesData()
-                                                        || other.role()
-                                                                == Role.LATER_IN_TRANSACTION)
-                                                && used.contains(subject(other))))
-                .toList();
+        return rivals.computeIfAbsent(
+                point.operation(),
+                own ->
+                        kinds.stream()
+                                .filter(kind -> !kind.equals(own) && affects(kind, own))
+                                .toList());
     }
 
-    private static String subject(EventPoint point) {
-        return point.site().kind() == Site.Kind.DISK
-                ? "files of " + point.service()
-                : point.subject();
+    private boolean affects(String writer, String user) {
+        List<EventPoint> used = profile.pointsOf(user);
+        return profile.pointsOf(writer).stream()
+                // The files of a database say nothing about what a request uses.
+                .filter(point -> !profile.isDecodedServer(point.service()))
+                .anyMatch(point -> used.stream().anyMatch(point::affects));
+    }
+
+    private boolean isInLongSeries(EventPoint point) {
+        return point.nth() > ProfileReader.FIRST_OCCURRENCES
+                && profile.pointsOf(point.operation()).stream()
+                        .anyMatch(later ->
+                                later.site().equals(point.site()) && later.nth() > point.nth());
     }
 
     /// Cuts each node off from all but its callers, if it has other peers.
@@ -206,6 +204,7 @@ final class Ranking {
 
     private Rank rank(EventPoint point, GridFault column) {
         if (point.role() == Role.INCIDENTAL
+                || isInLongSeries(point)
                 || (point.nth() > OCCURRENCES
                         && (point.site().isAmbiguous() || point.site().kind() == Site.Kind.DISK))) {
             return Rank.LATER;

@@ -2,14 +2,10 @@ package dev.ordeal.workloads.search.application;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.Services;
-import dev.ordeal.virtual.protocol.CallEffect;
 import dev.ordeal.virtual.world.Event;
+import dev.ordeal.workloads.search.trace.Step;
 import java.io.Serializable;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /// Where a fault can fall: at a kind of event of one service.
@@ -36,15 +32,8 @@ public record Site(String service, String event) implements Serializable {
         EVERYWHERE
     }
 
-    /// The sites of the events whose times count, each with the time of its first event.
-    static Map<Site, Long> allOf(List<Event> events, Services services, LongPredicate counts) {
-        Map<Site, Long> sites = new LinkedHashMap<>();
-        for (SiteEvent event : SiteEvent.allOf(events, services)) {
-            if (counts.test(event.nanos())) {
-                sites.putIfAbsent(event.site(), event.nanos());
-            }
-        }
-        return sites;
+    static Site of(Step step) {
+        return new Site(step.service(), step.event());
     }
 
     static Map<String, String> servicesByNode(Services services) {
@@ -71,16 +60,5 @@ public record Site(String service, String event) implements Serializable {
 
     boolean hasEvent() {
         return !event.equals(IDLE) && !event.equals(UNDER_LOAD);
-    }
-
-    /// Whether it is known to change nothing, so that a fault there is less likely to matter.
-    boolean onlyReads() {
-        return onlyReads(event);
-    }
-
-    public static boolean onlyReads(String event) {
-        String[] words = event.split(" ", 2);
-        return (words[0].equals(Event.CALL) || words[0].equals(Event.REPLY))
-                && Set.of(CallEffect.READ, CallEffect.BEGIN).contains(CallEffect.of(words[1]));
     }
 }

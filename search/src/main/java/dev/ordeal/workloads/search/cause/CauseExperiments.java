@@ -11,13 +11,13 @@ import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.results.record.TestedCause;
 import dev.ordeal.results.record.TestedCause.Change;
 import dev.ordeal.results.record.TestedCause.Experiment;
-import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Try;
 import dev.ordeal.workloads.search.cause.Trials.NoVerdictException;
+import dev.ordeal.workloads.search.trace.RunTrace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -133,7 +133,7 @@ public final class CauseExperiments {
         if (!isMovable) {
             return result(certain, null, "");
         }
-        Optional<Gaps> ofWarmSystem = gaps(healthy.outcome(), 1);
+        Optional<StrikePlaces> ofWarmSystem = gaps(healthy.outcome(), 1);
         Optional<TestedCause> tested =
                 ofWarmSystem.isPresent()
                         ? findWindow(ofWarmSystem.get(), GAPS_PER_TRY)
@@ -143,7 +143,7 @@ public final class CauseExperiments {
 
     /// The first request after a start may make other calls than later ones, or be the only one that can fail.
     private TestedCause findWindowInNewSystems() throws NoVerdictException {
-        Gaps gaps =
+        StrikePlaces gaps =
                 gaps(trials.run(List.of(firstRequestAlone())).outcome(), 0)
                         .orElseThrow(() ->
                                 new NoVerdictException(
@@ -154,7 +154,8 @@ public final class CauseExperiments {
     }
 
     /// Empty if the unchanged episode did not fail afterwards.
-    private Optional<TestedCause> findWindow(Gaps gaps, int perTry) throws NoVerdictException {
+    private Optional<TestedCause> findWindow(StrikePlaces gaps, int perTry)
+            throws NoVerdictException {
         Edge.Probe probe = group -> passed(gaps, group);
         Edge earlier = Edge.find(gaps.earlier(), perTry, probe);
         Edge later = Edge.find(gaps.later(), perTry, probe);
@@ -185,7 +186,7 @@ public final class CauseExperiments {
                 .withReads(Objects.requireNonNull(episode.disruption()).waitNanos(), List.of());
     }
 
-    private Optional<List<Integer>> passed(Gaps gaps, List<Integer> group)
+    private Optional<List<Integer>> passed(StrikePlaces gaps, List<Integer> group)
             throws NoVerdictException {
         Trials.Result result = trials.run(moved(gaps, group));
         return result.failed()
@@ -197,40 +198,35 @@ public final class CauseExperiments {
                                 .toList());
     }
 
-    private List<Episode> moved(Gaps gaps, List<Integer> group) {
+    private List<Episode> moved(StrikePlaces gaps, List<Integer> group) {
         return group.stream()
                 .map(gap -> episode.changingStrike(original -> gaps.strikeIn(gap)))
                 .toList();
     }
 
-    private List<String> struckNodes() {
+    private List<NodeId> struckNodes() {
         Trigger trigger = Objects.requireNonNull(strike.trigger());
         List<NodeId> all = plan.spec().services().nodes();
-        return (trigger.node() == null ? all : Service.nodesNamed(trigger.node().name(), all))
-                .stream().map(NodeId::name).toList();
+        return trigger.node() == null ? all : Service.nodesNamed(trigger.node().name(), all);
     }
 
     /// @param healthy of a try that has [#firstRequestAlone] at this place
-    private Optional<Gaps> gaps(Outcome healthy, int place) {
-        List<String> nodes = struckNodes();
+    private Optional<StrikePlaces> gaps(Outcome healthy, int place) {
+        RunTrace run =
+                RunTrace.at(struckNodes(), healthy.trace().events(), /* isApplication= */ true);
         return EpisodeRecord.allIn(healthy.history()).stream()
                 .skip(place)
                 .findFirst()
-                .flatMap(alone -> {
-                    List<Event> events =
-                            healthy.trace().events().stream()
-                                    .filter(event ->
-                                            nodes.contains(event.machine())
-                                                    && event.nanos()
-                                                            >= alone.requestsNanos()
-                                                                    + strike.atNanos()
-                                                    && event.nanos() <= alone.readsNanos())
-                                    .toList();
-                    return Gaps.of(strike, events, alone.recoveryNanos());
-                });
+                .flatMap(alone ->
+                        StrikePlaces.of(
+                                strike,
+                                run.ofRequest(
+                                        alone.requestsNanos() + strike.atNanos(),
+                                        alone.recoveryNanos(),
+                                        alone.readsNanos())));
     }
 
-    private TestedCause withWindow(Gaps gaps, Edge earlier, Edge later) {
+    private TestedCause withWindow(StrikePlaces gaps, Edge earlier, Edge later) {
         List<Experiment> experiments = new ArrayList<>(certain);
         experiments.set(0, new Experiment(Change.NONE, 2, 0));
         Stream.of(
@@ -250,6 +246,10 @@ public final class CauseExperiments {
                 earlier.passed().isEmpty() ? null : gaps.eventAfter(earlier.passed().getFirst());
         TestedCause.Point before =
                 later.passed().isEmpty() ? null : gaps.eventBefore(later.passed().getFirst());
-        return result(experiments, new TestedCause.Window(struckNodes(), after, before), "");
+        return result(
+                experiments,
+                new TestedCause.Window(
+                        struckNodes().stream().map(NodeId::name).toList(), after, before),
+                "");
     }
 }

@@ -6,7 +6,8 @@ import dev.ordeal.workloads.plan.Episode.Request;
 /// One way to disturb a [Pairing].
 ///
 /// @param hitsB whether the request that meets the fault is the second one
-record Interference(Pairing pairing, boolean hitsB, Strike strike) {
+/// @param rank that of its [point][StrikePoints.Point]
+record Interference(Pairing pairing, boolean hitsB, Strike strike, int rank) {
     Request hit() {
         return hitsB ? pairing.b() : pairing.a();
     }

@@ -12,7 +12,7 @@ import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.outside.OutsideFailure;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
-import dev.ordeal.workloads.search.serial.RequestTrace.Point;
+import dev.ordeal.workloads.search.serial.StrikePoints.Point;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,13 +28,16 @@ record Interferences(Services services, List<Fault> allowed) {
 
     /// @param held the trace of the request to hold
     /// @param otherNanos how long the other one takes
-    List<Interference> holds(Pairing pairing, boolean hitsB, RequestTrace held, long otherNanos) {
+    List<Interference> holds(Pairing pairing, boolean hitsB, StrikePoints held, long otherNanos) {
         long nanos = SECOND / 2 + REQUESTS_PER_HOLD * otherNanos;
         return held.holds().stream()
                 .map(point ->
-                        strike(point.isOfDisk() ? CallFault.STARVE : CallFault.HOLD, nanos)
-                                .triggeredBy(trigger(point, false)))
-                .map(strike -> new Interference(pairing, hitsB, strike))
+                        new Interference(
+                                pairing,
+                                hitsB,
+                                strike(point.isOfDisk() ? CallFault.STARVE : CallFault.HOLD, nanos)
+                                        .triggeredBy(trigger(point, false)),
+                                point.rank()))
                 .toList();
     }
 
@@ -44,13 +47,14 @@ record Interferences(Services services, List<Fault> allowed) {
                         kill(point.service())
                                 .map(fault ->
                                         strike(fault, MILLI).triggeredBy(trigger(point, true)))
+                                .map(strike ->
+                                        new Interference(pairing, false, strike, point.rank()))
                                 .stream())
-                .map(strike -> new Interference(pairing, false, strike))
                 .toList();
     }
 
     /// The route takes every request and answers none, until the request has had time to call it.
-    Optional<Interference> lostAnswer(Pairing pairing, String route, RequestTrace trace) {
+    Optional<Interference> lostAnswer(Pairing pairing, String route, StrikePoints trace) {
         Course always = Course.of(new Injection.AtOutside(OutsideFailure.LOST, route, 100));
         return allowed.stream()
                 .filter(fault ->
@@ -61,7 +65,7 @@ record Interferences(Services services, List<Fault> allowed) {
                 .map(fault ->
                         strike(new OutsideFault(OutsideFailure.LOST, route), SECOND + trace.nanos())
                                 .resolved(0, always))
-                .map(strike -> new Interference(pairing, false, strike));
+                .map(strike -> new Interference(pairing, false, strike, 0));
     }
 
     private Optional<Fault> kill(String service) {

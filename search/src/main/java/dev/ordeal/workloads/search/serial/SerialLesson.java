@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.search.trace.RunTrace;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +33,7 @@ public record SerialLesson(
             new SerialLesson("the try has no result", List.of(), Map.of(), Map.of());
 
     /// What a request does when it runs alone.
-    record Sample(SerialHistory.Effect effect, RequestTrace trace) implements Serializable {}
+    record Sample(SerialHistory.Effect effect, StrikePoints trace) implements Serializable {}
 
     /// Empty unless the plan has serial episodes.
     public static Optional<SerialLesson> of(Scenario plan, Outcome outcome) {
@@ -71,7 +72,7 @@ public record SerialLesson(
     }
 
     /// The last request of each sequence that has references, by the key of the first one.
-    static Map<String, RequestTrace> traces(Scenario plan, Outcome outcome) {
+    static Map<String, StrikePoints> traces(Scenario plan, Outcome outcome) {
         Map<List<Operation>, List<EpisodeRecord>> references = new LinkedHashMap<>();
         for (EpisodeRecord ran : EpisodeRecord.allIn(outcome.history())) {
             Episode planned = plan.plan().episodes().get(ran.number());
@@ -81,11 +82,10 @@ public record SerialLesson(
                         .add(ran);
             }
         }
-        Map<String, RequestTrace> traces = new LinkedHashMap<>();
+        RunTrace run = RunTrace.ofApplication(outcome.trace().events(), plan.spec().services());
+        Map<String, StrikePoints> traces = new LinkedHashMap<>();
         for (List<EpisodeRecord> equal : references.values()) {
-            traces.put(
-                    equal.getFirst().key(),
-                    RequestTrace.of(equal, outcome.trace().events(), plan.spec().services()));
+            traces.put(equal.getFirst().key(), StrikePoints.of(equal, run));
         }
         return traces;
     }

@@ -34,9 +34,9 @@ public final class SerialVariants {
             return Optional.empty();
         }
         Pairing pairing = pairing(test);
-        Map<String, RequestTrace> traces = SerialLesson.traces(stored, outcome);
-        RequestTrace ofA = trace(stored, traces, pairing.then(pairing.a())).orElse(null);
-        RequestTrace ofB = trace(stored, traces, pairing.then(pairing.b())).orElse(null);
+        Map<String, StrikePoints> traces = SerialLesson.traces(stored, outcome);
+        StrikePoints ofA = trace(stored, traces, pairing.then(pairing.a())).orElse(null);
+        StrikePoints ofB = trace(stored, traces, pairing.then(pairing.b())).orElse(null);
         if (ofA == null || ofB == null) {
             return Optional.empty();
         }
@@ -52,7 +52,7 @@ public final class SerialVariants {
                                     .toList()));
             stored.strikes().stream()
                     .filter(strike -> strike.fault() instanceof OutsideFault)
-                    .map(strike -> new Interference(pairing, false, strike.numbered(1)))
+                    .map(strike -> new Interference(pairing, false, strike.numbered(1), 0))
                     .distinct()
                     .forEach(today::add);
         } else {
@@ -88,8 +88,8 @@ public final class SerialVariants {
         return RequestSupply.moved(request, SerialKeys.COMMON_KEY);
     }
 
-    private static Optional<RequestTrace> trace(
-            Scenario stored, Map<String, RequestTrace> traces, List<Request> sequence) {
+    private static Optional<StrikePoints> trace(
+            Scenario stored, Map<String, StrikePoints> traces, List<Request> sequence) {
         return stored.plan().episodes().stream()
                 .filter(episode ->
                         traces.containsKey(episode.key())

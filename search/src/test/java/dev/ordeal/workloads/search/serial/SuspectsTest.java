@@ -20,7 +20,9 @@ final class SuspectsTest {
         suspects.add(
                 new Anomaly(
                         pair, field, kind, false, List.of(), "", List.of(), List.of(), List.of()),
-                List.of(new Interference(pairing, false, new Strike(1, 0, 1, CallFault.HOLD, 1))));
+                List.of(
+                        new Interference(
+                                pairing, false, new Strike(1, 0, 1, CallFault.HOLD, 1), 0)));
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.ordeal.virtual.kernel.fd.FileDescription;
 import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.Memory.Iovec;
+import dev.ordeal.virtual.protocol.Access;
 import dev.ordeal.virtual.world.Endpoint;
 import dev.ordeal.virtual.world.Event;
 import java.util.ArrayList;
@@ -114,7 +115,10 @@ final class CallEvents {
                 decoded,
                 hasTellingWords ? "" : verb + route + " " + Shapes.classOfMessage(head, size),
                 connection.peerMachine(),
-                connection.isClient());
+                connection.isClient(),
+                connection.isClient() && size > DECODED_BYTES
+                        ? Access.UNKNOWN
+                        : connection.accessOfWrite(head, size));
     }
 
     private static byte[] head(LinuxThread thread, List<Iovec> buffers, int most) {
@@ -138,6 +142,6 @@ final class CallEvents {
         Program program = thread.process.program;
         String kind = verb + " " + Shapes.ofPath(path);
         String decoded = Shapes.ofTemporaryFile(path).map(shape -> verb + " " + shape).orElse("");
-        return new Event(program.nanos(), program.name, kind, "", decoded, "", "", false);
+        return new Event(program.nanos(), program.name, kind, "", decoded, "", "", false, null);
     }
 }
