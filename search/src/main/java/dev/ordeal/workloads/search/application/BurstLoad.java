@@ -22,11 +22,12 @@ final class BurstLoad {
     private final int clientNodes;
     private final List<Arrival> placed = new ArrayList<>();
     private int next;
+    private boolean keepsPassedOver;
 
     BurstLoad(Scenario drawn) {
         spec = drawn.spec();
         workload = spec.workload();
-        supply = drawn.plan().arrivals();
+        supply = new ArrayList<>(drawn.plan().arrivals());
         clientNodes = Math.max(1, spec.services().clientNodes().size());
     }
 
@@ -39,16 +40,25 @@ final class BurstLoad {
         return operation -> operation.key() == null || workload.keys(operation).contains(key);
     }
 
+    /// Long histories would use up the supply if the operations of the other keys were thrown away.
+    void keepPassedOver() {
+        keepsPassedOver = true;
+    }
+
     /// Places the next operation that is wanted, or else the very next one.
     void add(long atNanos, Predicate<Operation> wanted) {
         int index =
-                IntStream.range(next, Math.min(supply.size(), next + LOOK_AHEAD))
+                IntStream.range(
+                                next,
+                                keepsPassedOver
+                                        ? supply.size()
+                                        : Math.min(supply.size(), next + LOOK_AHEAD))
                         .filter(i -> wanted.test(supply.get(i).operation()))
                         .findFirst()
                         .orElse(next);
         if (index < supply.size()) {
-            next = index + 1;
-            Arrival arrival = supply.get(index).at(atNanos);
+            next = keepsPassedOver ? next : index;
+            Arrival arrival = supply.remove(index).at(atNanos);
             // Each client may be a process, so further ones start only when the first are busy.
             placed.add(
                     workload.own().isPresent()

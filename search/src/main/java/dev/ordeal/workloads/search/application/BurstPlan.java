@@ -17,6 +17,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.search.Rng;
 import dev.ordeal.workloads.search.strategy.Weights;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,9 +121,39 @@ public final class BurstPlan {
         nowNanos += scale.draw(rng);
     }
 
+    /// Sends many operations to one key, mostly one at a time.
+    void addHistory(int key, int operations, boolean hasAllKinds) {
+        List<String> kinds = new ArrayList<>(load.kinds());
+        Collections.shuffle(kinds, rng.random());
+        List<String> chosen = hasAllKinds ? kinds : kinds.subList(0, Math.ceilDiv(kinds.size(), 2));
+        load.keepPassedOver();
+        addReads(
+                burst(
+                                nowNanos,
+                                operations,
+                                2 * operationNanos,
+                                load.onKey(key).and(operation -> chosen.contains(operation.f())),
+                                "")
+                        + SECOND);
+    }
+
+    /// Adds a brief fault that waits for its event while a key gets its history.
+    void addWithinHistory(Combination cell, int key, int operations) {
+        addStrike(
+                cell,
+                nowNanos,
+                cell.column().restarts() ? MILLI : 2 * LATER_BURST * operationNanos);
+        addHistory(key, operations, true);
+        addReads(nowNanos + recoveryNanos(cell.column()));
+    }
+
     /// Adds one fault, or several that overlap, with their bursts. The operations share a key, so that they conflict.
     public void add(List<Combination> cells) {
-        Predicate<Operation> onKey = load.onKey(keys++);
+        add(cells, keys++);
+    }
+
+    void add(List<Combination> cells, int key) {
+        Predicate<Operation> onKey = load.onKey(key);
         if (cells.getFirst().column() == GridFault.OVERLAP) {
             addOverlap(cells.getFirst(), onKey);
             return;

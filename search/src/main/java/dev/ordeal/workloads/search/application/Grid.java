@@ -34,6 +34,7 @@ public final class Grid {
     private static final int POWER_FAILURES_PER_TRY = 8;
     private static final int LONG_FAULTS_PER_TRY = 3;
     private static final int PAIRS_PER_TRY = 6;
+    private static final int OF_EACH_KIND = 6;
     private static final int PAIR_TRIES_BEFORE_POWER = 2;
 
     /// From this turn on, power failures get their share even if a large grid still has milder combinations.
@@ -167,6 +168,22 @@ public final class Grid {
         Stream<Combination> everywhere =
                 combinations().stream().filter(cell -> cell.site().equals(Site.EVERYWHERE));
         return take(Stream.concat(overlaps, everywhere).toList(), Integer.MAX_VALUE);
+    }
+
+    /// For a try whose long history is too expensive to build for each kind of fault. The harsh ones come last, since they may erase it.
+    List<List<Combination>> takeSomeOfEachKind(Rng rng) {
+        List<Combination> taken = new ArrayList<>();
+        for (Stage stage : Stage.values()) {
+            List<Combination> queue = queue(stage, rng);
+            for (GridFault.Ending ending : GridFault.Ending.values()) {
+                boolean isMinor = stage == Stage.POWER || ending == GridFault.Ending.SHUTDOWN;
+                queue.stream()
+                        .filter(cell -> cell.column().ending() == ending)
+                        .limit(isMinor ? OF_EACH_KIND / 3 : OF_EACH_KIND)
+                        .forEach(taken::add);
+            }
+        }
+        return take(taken, taken.size());
     }
 
     /// The faults of a try with very long ones. A search can afford only a few, so it goes through the promising combinations first.

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param activeNanos the virtual seconds in which an operation began, or a fault began or ended
 /// @param struck the ids of the strikes that took effect. Like the next two, it is measured only of applications
-/// @param calibration null unless the try had no strikes
+/// @param calibration of the time before the first strike; null unless the try had no strikes, or began with a long history
 /// @param startCost null for applications, and if the nodes start cheaply
 /// @param profile null unless the try was a [Survey]
 /// @param episodes null in the journals of earlier releases
@@ -91,13 +91,22 @@ public record Measurements(
                         .map(Site::of)
                         .distinct()
                         .toList(),
-                isApplication && plan.strikes().isEmpty()
-                        ? Calibration.of(outcome, services, steps)
+                isApplication && (plan.strikes().isEmpty() || LongHistories.isBeginningOf(plan))
+                        ? Calibration.of(outcome, services, beforeFaults(steps, history))
                         : null,
                 isApplication ? null : StartCost.of(plan, outcome).orElse(null),
                 Profile.of(plan, outcome).orElse(null),
                 EpisodeResults.of(history),
                 SerialLesson.of(plan, outcome).orElse(null));
+    }
+
+    private static List<Step> beforeFaults(List<Step> steps, History history) {
+        long firstNanos =
+                history.nemesis(NemesisEvent.FaultInjected.class)
+                        .mapToLong(NemesisEvent::timeNanos)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
+        return steps.stream().takeWhile(step -> step.nanos() < firstNanos).toList();
     }
 
     /// Earlier events belong to the start of a service, and no request of the load provokes those that open the key of an episode.

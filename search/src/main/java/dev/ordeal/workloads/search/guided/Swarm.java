@@ -202,12 +202,12 @@ final class Swarm {
 
     Scenario drawnSupply(Calibration calibration, Rng rng) {
         Timing timing = calibration.drawTiming(rng);
+        return drawnSupply((int) rng.between(1, 4), timing, calibration, rng);
+    }
+
+    Scenario drawnSupply(int keys, Timing timing, Calibration calibration, Rng rng) {
         return supply(
-                (int) rng.between(1, 4),
-                calibration.drawTimeout(timing, rng),
-                rng.seed(),
-                drawnOptions(rng),
-                timing);
+                keys, calibration.drawTimeout(timing, rng), rng.seed(), drawnOptions(rng), timing);
     }
 
     private Scenario supply(
