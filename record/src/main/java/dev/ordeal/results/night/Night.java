@@ -11,7 +11,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The summary of a night of tests: the content of `results/nights/NIGHT/nightly.json`, written when the night ends.
 ///
@@ -30,6 +34,13 @@ public record Night(
         List<Campaign> campaigns,
         List<Seen> signatures,
         List<String> warnings) {
+    /// Orders the names of nights by their date, and then by their number within that date.
+    public static final Comparator<String> ORDER =
+            Comparator.<String, String>comparing(name ->
+                            name.substring(0, Math.min(name.length(), "2026-03-01".length())))
+                    .thenComparingInt(String::length)
+                    .thenComparing(Comparator.naturalOrder());
+
     private static final String FILE = "nightly.json";
 
     public Night {
@@ -55,7 +66,8 @@ public record Night(
             long failed,
             double seconds,
             double budgetSeconds,
-            Map<String, Long> coverage) {
+            Map<String, Long> coverage,
+            Tested tested) {
         /// The coverage has the number of faults that took effect under this word and their kind.
         public static final String EFFECTIVE = "effective ";
 
@@ -64,6 +76,33 @@ public record Night(
 
         public Campaign {
             coverage = Collections.unmodifiableMap(new LinkedHashMap<>(coverage));
+            tested = Objects.requireNonNullElse(tested, Tested.UNKNOWN);
+        }
+
+        /// A campaign of which only the counts are known, as in files of earlier releases.
+        public Campaign(
+                String name,
+                String kind,
+                long runs,
+                long valid,
+                long violated,
+                long undecided,
+                long failed,
+                double seconds,
+                double budgetSeconds,
+                Map<String, Long> coverage) {
+            this(
+                    name,
+                    kind,
+                    runs,
+                    valid,
+                    violated,
+                    undecided,
+                    failed,
+                    seconds,
+                    budgetSeconds,
+                    coverage,
+                    Tested.UNKNOWN);
         }
 
         public boolean hasDoubts() {
@@ -80,12 +119,76 @@ public record Night(
         }
     }
 
+    /// What a campaign did. It stays when the records of its runs are deleted.
+    ///
+    /// @param commands what it ran, without the seeds
+    /// @param repeated the number of its runs that repeated a seed or a plan of an earlier night
+    /// @param records the names of its directories in `results/runs`
+    /// @param searches the names of its directories in `results/searches`
+    /// @param undecided the first few runs that got no verdict
+    /// @param notes what its searches say about their coverage
+    /// @param medians of the figures of its recorded runs, under their names in `summary.json`
+    public record Tested(
+            List<String> commands,
+            long repeated,
+            List<String> records,
+            List<String> searches,
+            List<Undecided> undecided,
+            List<String> notes,
+            Map<String, Double> medians) {
+        public static final Tested UNKNOWN =
+                new Tested(List.of(), 0, List.of(), List.of(), List.of(), List.of(), Map.of());
+
+        public Tested {
+            commands = List.copyOf(commands);
+            records = List.copyOf(records);
+            searches = List.copyOf(searches);
+            undecided = List.copyOf(undecided);
+            notes = List.copyOf(notes);
+            medians = Collections.unmodifiableMap(new LinkedHashMap<>(medians));
+        }
+    }
+
+    /// A run without a verdict, and the command that repeats it.
+    public record Undecided(String reason, String command) {}
+
     /// A signature in this night.
     ///
     /// @param id of the [Signature]
-    /// @param runs the number of runs of this night that showed it; 0 if it is gone
+    /// @param runs the number of runs of this night that showed it; 0 if it is gone, or not yet known to be fixed
     /// @param issue where the suite says that it is known; empty if it does not
-    public record Seen(String id, String title, State state, long runs, String issue) {}
+    /// @param group the id of the first of the violations that occurred in the same runs; its own if it was alone
+    /// @param details null in files of earlier releases
+    public record Seen(
+            String id,
+            String title,
+            State state,
+            long runs,
+            String issue,
+            String group,
+            @Nullable Details details) {
+        public Seen {
+            group = Objects.requireNonNullElse(group, id);
+        }
+
+        public Seen(String id, String title, State state, long runs, String issue) {
+            this(id, title, state, runs, issue, id, null);
+        }
+    }
+
+    /// What was known about a violation at the end of this night.
+    ///
+    /// @param since the night that first saw it, or that saw it return
+    /// @param lastWithout the last night before that one which ran its campaign; null if there was none
+    /// @param report the path in the results directory; null if it has no record
+    public record Details(
+            String campaign,
+            String sentence,
+            Sightings.Sight since,
+            Sightings.@Nullable Sight lastWithout,
+            String command,
+            @Nullable String report,
+            boolean failsJob) {}
 
     public enum State {
         /// Seen for the first time, or again after it was gone, or still seen after the date in the suite.
@@ -94,6 +197,16 @@ public record Night(
         KNOWN,
         /// Not seen for as many nights as the suite demands.
         GONE
+    }
+
+    /// The violations that occurred in the same runs. New groups come first, and each begins with its worst violation.
+    public List<List<Seen>> groups() {
+        return List.copyOf(
+                signatures.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Seen::group, LinkedHashMap::new, Collectors.toList()))
+                        .values());
     }
 
     public static Path folder(Path results, String night) {
@@ -107,17 +220,25 @@ public record Night(
 
     /// The nights that have ended, from the first to the last.
     public static List<Night> all(Path results) {
+        return latest(results, Integer.MAX_VALUE);
+    }
+
+    /// The last nights that have ended, from the first to the last.
+    public static List<Night> latest(Path results, int count) {
+        return newestFirst(results).limit(count).toList().reversed();
+    }
+
+    /// The nights that have ended. Each is read only when the stream reaches it.
+    public static Stream<Night> newestFirst(Path results) {
         Path nights = results.resolve("nights");
-        if (!Files.isDirectory(nights)) {
-            return List.of();
-        }
         try {
-            return Folders.list(nights).stream()
-                    .filter(Files::isDirectory)
-                    .map(folder -> read(results, folder.getFileName().toString()))
-                    .flatMap(Optional::stream)
-                    .sorted(Comparator.comparing(Night::startedAt))
-                    .toList();
+            List<Path> folders = Files.isDirectory(nights) ? Folders.list(nights) : List.of();
+            List<String> names =
+                    folders.stream()
+                            .map(folder -> folder.getFileName().toString())
+                            .sorted(ORDER.reversed())
+                            .toList();
+            return names.stream().flatMap(name -> read(results, name).stream());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -87,6 +87,10 @@ public record Sightings(
                 violations);
     }
 
+    public String title() {
+        return signature.title();
+    }
+
     public Sightings as(Signature other) {
         return new Sightings(other, campaign, sentence, count, smallest, seeds, violations);
     }

@@ -19,8 +19,8 @@ public final class StoredJson {
 
     private static final String FIELD = "formatVersion";
 
-    /// Version 3 only adds keys, also to the history of a run, so files of version 2 and those without the field are read as they are.
-    static final int VERSION = 3;
+    /// Versions 3 and 4 only add keys, also to the history of a run, so older files and those without the field are read as they are.
+    static final int VERSION = 4;
 
     private StoredJson() {}
 

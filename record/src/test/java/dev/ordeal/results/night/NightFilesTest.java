@@ -87,12 +87,12 @@ final class NightFilesTest {
         new Signatures("2026-03-01", List.of()).write(results);
         Path file = results.resolve("signatures.json");
         String text = Files.readString(file);
-        assertThat(text).startsWith("{\n  \"formatVersion\" : 3,");
-        Files.writeString(file, text.replace(" : 3,", " : 4,"));
+        assertThat(text).startsWith("{\n  \"formatVersion\" : 4,");
+        Files.writeString(file, text.replace(" : 4,", " : 5,"));
         assertThatExceptionOfType(RecordException.class)
                 .isThrownBy(() -> Signatures.read(results))
                 .withMessageEndingWith(
-                        "signatures.json: a newer Ordeal wrote this, in version 4 of the format; this one reads up to version 3");
+                        "signatures.json: a newer Ordeal wrote this, in version 5 of the format; this one reads up to version 4");
     }
 
     private static Night night(String name, String startedAt) {

@@ -83,7 +83,7 @@ final class JournalTest {
     @Test
     void aNewerVersionIsRefused() throws IOException {
         begin().close();
-        Files.writeString(directory.resolve("search/search.json"), "{\"formatVersion\": 4}");
+        Files.writeString(directory.resolve("search/search.json"), "{\"formatVersion\": 5}");
 
         assertThatThrownBy(this::resume).hasMessageContaining("a newer Ordeal");
     }
