@@ -380,7 +380,8 @@ public final class Main implements Callable<Integer> {
                             timeouts,
                             links,
                             written,
-                            metrics);
+                            metrics,
+                            log);
             NodeStatus begin = node.status();
             try (Servers servers =
                             new Servers(

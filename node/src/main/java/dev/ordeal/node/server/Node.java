@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -44,6 +45,7 @@ final class Node implements Inbox, Runnable {
     private final NodeId self;
     private final Member member;
     private final Streams streams;
+    private final Consumer<String> log;
     private final Pings pings = new Pings();
     private final long tickNanos;
     private final ExecutorService snapshots = Executors.newSingleThreadExecutor();
@@ -63,10 +65,12 @@ final class Node implements Inbox, Runnable {
             RandomGenerator random,
             Links links,
             Streams streams,
-            Metrics metrics)
+            Metrics metrics,
+            Consumer<String> log)
             throws IOException {
         this.self = self;
         this.streams = streams;
+        this.log = log;
         this.tickNanos = settings.tickNanos();
         this.member =
                 new Member(
@@ -187,7 +191,7 @@ final class Node implements Inbox, Runnable {
                     nextTick = Math.max(nextTick, now - tickNanos) + tickNanos;
                 }
                 member.settle();
-                status = member.status();
+                updateStatus();
                 if (now - flushed >= FLUSH_NANOS) {
                     streams.flush();
                     flushed = now;
@@ -200,6 +204,24 @@ final class Node implements Inbox, Runnable {
             Thread.currentThread().interrupt();
         } finally {
             ended = true;
+        }
+    }
+
+    /// Publishes the status, and logs a change of role, term or leader.
+    private void updateStatus() {
+        NodeStatus before = status;
+        NodeStatus after = member.status();
+        status = after;
+        if (after.role() != before.role()
+                || after.term() != before.term()
+                || !Objects.equals(after.leader(), before.leader())) {
+            boolean follows = after.leader() != null && !after.leader().equals(after.node());
+            log.accept(
+                    "is "
+                            + Streams.name(after.role())
+                            + (follows ? " of " + after.leader() : "")
+                            + " in term "
+                            + after.term());
         }
     }
 }
