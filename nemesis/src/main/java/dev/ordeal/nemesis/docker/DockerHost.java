@@ -310,6 +310,7 @@ final class DockerHost extends PublishedHost<String> {
         String container =
                 here.docker
                         .createContainerCmd(here.image)
+                        .withName(containerName(node.name()))
                         .withLabels(belongings.labels())
                         .withHostConfig(host)
                         .withExposedPorts(ports.stream().map(PortBinding::getExposedPort).toList())
@@ -331,6 +332,14 @@ final class DockerHost extends PublishedHost<String> {
                 .withContainerNetwork(new ContainerNetwork().withIpamConfig(address))
                 .exec();
         return container;
+    }
+
+    /// `ordeal-RUN-NODE`, with the name of the run's directory. The random end keeps runs in different results directories apart.
+    private String containerName(String node) {
+        Path run = spec.directory().toAbsolutePath().resolve("..").normalize().getFileName();
+        return "ordeal-%s-%s-%.4s"
+                .formatted(run, node, UUID.randomUUID())
+                .replaceAll("[^\\w.-]", "_");
     }
 
     private Optional<Path> userDirectory() {
@@ -368,6 +377,7 @@ final class DockerHost extends PublishedHost<String> {
             var create =
                     here.docker
                             .createContainerCmd(here.image)
+                            .withName(containerName("clients"))
                             .withLabels(belongings.labels())
                             .withHostConfig(
                                     hostConfig(List.of(forAssertions)).withNetworkMode(here.peers))
