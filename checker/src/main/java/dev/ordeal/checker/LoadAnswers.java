@@ -2,15 +2,11 @@ package dev.ordeal.checker;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
-import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
 import dev.ordeal.checker.history.NemesisEvent.Foreign;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -34,8 +30,6 @@ public final class LoadAnswers {
     /// Fewer operations may all fail by chance, as in a shrunk plan.
     private static final int SAMPLE = 20;
 
-    private record Outage(long fromNanos, long toNanos) {}
-
     private static final class Counts {
         int tried;
         int succeeded;
@@ -47,7 +41,7 @@ public final class LoadAnswers {
     }
 
     private final History history;
-    private final List<Outage> outages;
+    private final FaultPeriods faults;
 
     /// Whether only the part of the load before a long outage is counted.
     private final boolean endsAtOutage;
@@ -56,9 +50,9 @@ public final class LoadAnswers {
     private final Map<String, Counts> byKind = new TreeMap<>();
 
     /// @param onlyProgress whether no check looks at the answers, so that a recovery which outlasts the load leaves nothing untested
-    LoadAnswers(History history, boolean onlyProgress) {
+    LoadAnswers(History history, FaultPeriods faults, boolean onlyProgress) {
         this.history = history;
-        this.outages = outages(history);
+        this.faults = faults;
         long began = history.enteredNanos(RunPhase.LOAD);
         long ended = history.enteredNanos(RunPhase.HEAL);
         long countedUntil = onlyProgress ? startOfLongOutage(began, ended).orElse(ended) : ended;
@@ -77,18 +71,8 @@ public final class LoadAnswers {
         return new Foreign(timeNanos, TURNED_AWAY, Map.of("answers", answers));
     }
 
-    private static List<Outage> outages(History history) {
-        Map<Object, Long> recovered = new HashMap<>();
-        history.nemesis(FaultLifted.class)
-                .forEach(lifted ->
-                        recovered.put(
-                                lifted.fault().strike(), lifted.timeNanos() + RECOVERY_NANOS));
-        return history.nemesis(FaultInjected.class)
-                .map(struck ->
-                        new Outage(
-                                struck.timeNanos(),
-                                recovered.getOrDefault(struck.fault().strike(), Long.MAX_VALUE)))
-                .toList();
+    boolean endsAtOutage() {
+        return endsAtOutage;
     }
 
     /// When the fault struck after which nothing was answered until well after healing; empty if there is none, if the load had no answer
@@ -111,7 +95,10 @@ public final class LoadAnswers {
     }
 
     private OptionalLong firstFaultAfter(long nanos) {
-        return outages.stream().mapToLong(Outage::fromNanos).filter(from -> from > nanos).min();
+        return faults.during(nanos, Long.MAX_VALUE).stream()
+                .mapToLong(FaultPeriods.Period::fromNanos)
+                .filter(from -> from > nanos)
+                .min();
     }
 
     private void count(Operation operation, Counts counts) {
@@ -130,9 +117,7 @@ public final class LoadAnswers {
         if (operation.error() != null) {
             counts.lastError = ": " + operation.error();
         }
-        if (counts.answered < MANY_ANSWERS
-                && outages.stream()
-                        .noneMatch(outage -> outage.fromNanos <= to && from <= outage.toNanos)) {
+        if (counts.answered < MANY_ANSWERS && faults.during(from - RECOVERY_NANOS, to).isEmpty()) {
             counts.unexplained++;
             counts.unexplainedNanos += to - from;
         }

@@ -23,6 +23,9 @@ public enum UndecidedReason {
     /// The check is another user's program, or belongs to a plugin that is not loaded.
     NOT_RUN,
 
+    /// The clients got no answers for most of the load. A series of runs is valid if most of its runs did get them.
+    MOSTLY_SILENT,
+
     /// Any other reason, such as a read without an answer, a time limit, or a check that is described wrongly.
     OTHER;
 

@@ -79,7 +79,9 @@ public sealed interface NemesisEvent {
             implements NemesisEvent {}
 
     /// A planned fault was not injected.
-    record FaultSkipped(long timeNanos, FaultRef fault, String reason) implements NemesisEvent {}
+    record FaultSkipped(long timeNanos, FaultRef fault, String reason) implements NemesisEvent {
+        @Internal public static final String LOAD_OVER = "the load was over";
+    }
 
     /// The leader has changed; it is null if none was found.
     record LeaderSeen(long timeNanos, @Nullable String leader, long term) implements NemesisEvent {}
@@ -103,6 +105,14 @@ public sealed interface NemesisEvent {
 
         /// The load lasted longer than planned, because faults were late.
         public static final String LATE = "faults were late";
+
+        /// A signal such as Ctrl-C ended the load.
+        @Internal public static final String INTERRUPTED = "interrupted";
+
+        @Internal
+        public boolean wasInterrupted() {
+            return reason.equals(INTERRUPTED);
+        }
 
         public boolean isEarly() {
             return !reason.equals(ON_TIME) && !reason.equals(LATE);

@@ -164,7 +164,7 @@ final class PlanJsonTest {
     void writesReadableText() {
         assertThat(PlanJson.write(small()).lines())
                 .hasSizeLessThan(56)
-                .contains("{", "  \"version\": 7,", "    \"workload\": \"register\",")
+                .contains("{", "  \"version\": 8,", "    \"workload\": \"register\",")
                 .anyMatch(line ->
                         line.startsWith("    {\"id\": 1, \"atNanos\": ")
                                 && line.contains("\"fault\": \"kill ")
@@ -176,7 +176,7 @@ final class PlanJsonTest {
     void aPlanKeepsItsKindOfDiskAndOneOfVersionFourIsLenient() {
         Scenario strict = small().on(RunSpec.ClusterKind.VIRTUAL).withDisk(DiskKind.STRICT);
         String text = PlanJson.write(strict);
-        String older = text.replace("7,\n  \"disk\": \"strict\"", "4");
+        String older = text.replace("8,\n  \"disk\": \"strict\"", "4");
 
         assertThat(PlanJson.read(text).withSeed(7).withClients(3).disk())
                 .isEqualTo(DiskKind.STRICT);
@@ -206,8 +206,18 @@ final class PlanJsonTest {
 
         Scenario rewritten = PlanJson.read(PlanJson.write(PlanJson.read(dated).withSeed(7)));
         assertThat(rewritten.rules().date()).isEqualTo("2031-05-06");
-        assertThat(PlanJson.read(text.replace("\"version\": 7", "\"version\": 6")).rules().date())
+        assertThat(PlanJson.read(text.replace("\"version\": 8", "\"version\": 6")).rules().date())
                 .isEqualTo("2027-01-15");
+    }
+
+    @Test
+    void aPlanOfVersionSevenKeepsItsShortWaitsOnRealNodes() {
+        String text =
+                PlanJson.write(small()).replace("\"cluster\": \"sim\"", "\"cluster\": \"process\"");
+        Scenario older = PlanJson.read(text.replace("\"version\": 8", "\"version\": 7"));
+
+        assertThat(PlanJson.read(text).rules().hasShortWaits()).isFalse();
+        assertThat(PlanJson.read(PlanJson.write(older)).rules().hasShortWaits()).isTrue();
     }
 
     @Test
@@ -225,9 +235,9 @@ final class PlanJsonTest {
 
     static Stream<Arguments> bad() {
         return Stream.of(
-                arguments("\"version\": 7", "\"version\": 8", "version 8"),
-                arguments("\"version\": 7", "\"version\": 1", "version 1"),
-                arguments("\"version\": 7,", "", "does not begin with its version"),
+                arguments("\"version\": 8", "\"version\": 9", "version 9"),
+                arguments("\"version\": 8", "\"version\": 1", "version 1"),
+                arguments("\"version\": 8,", "", "does not begin with its version"),
                 arguments("\"register\"", "\"registre\"", "spec.workload: there is no workload"),
                 arguments("\"register\"", "null", "spec.workload: "),
                 arguments("\"nodes\": 3", "\"nodes\": 12", "spec: --nodes must be 1 to 9, not 12"),
@@ -310,7 +320,7 @@ final class PlanJsonTest {
                         new Arrival(5, 4, Operation.declare("round 1", List.of("a", "b"))));
         String old =
                 PlanJson.write(scenario.withArrivals(arrivals))
-                        .replace("\"version\": 7", "\"version\": 2")
+                        .replace("\"version\": 8", "\"version\": 2")
                         .replace("    \"stragglers\": 0.0,\n", "")
                         .replace(", \"moment\": null", "")
                         .replace("    \"system\": \"ordeal-raft\",\n", "")

@@ -63,7 +63,8 @@ final class Findings {
             }
             if (figures.get("planned") instanceof Integer planned
                     && figures.get("strikes") instanceof Integer struck
-                    && 2 * struck < planned) {
+                    && 2 * struck < planned
+                    && !Objects.equals(figures.get("stoppedEarly"), true)) {
                 String tried = "only " + struck + " of " + planned + " planned faults were tried";
                 weak.add(tried + ": run longer");
             }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
@@ -70,6 +71,7 @@ public record RunSummary(
     /// @param effective the number of faults that took effect, by kind
     /// @param events the number of events in the nodes, such as `elections`
     /// @param expected what the tested programs and their logs were to show, and whether they did
+    /// @param mostlySilent whether the run is undecided, and only because its clients got no answers for most of the load
     public record Measured(
             long operations,
             long ok,
@@ -81,13 +83,42 @@ public record RunSummary(
             int strikes,
             Map<String, Long> effective,
             Map<String, Long> events,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Boolean> expected) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Boolean> expected,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean mostlySilent) {
         public Measured {
             expected =
                     Collections.unmodifiableMap(
                             new TreeMap<>(Objects.requireNonNullElse(expected, Map.of())));
             effective = Collections.unmodifiableMap(new TreeMap<>(effective));
             events = Collections.unmodifiableMap(new TreeMap<>(events));
+        }
+
+        /// The figures of a run that got answers.
+        public Measured(
+                long operations,
+                long ok,
+                long unknown,
+                double okPerSecond,
+                @Nullable Long p50Nanos,
+                @Nullable Long p99Nanos,
+                @Nullable Long leaderlessNanos,
+                int strikes,
+                Map<String, Long> effective,
+                Map<String, Long> events,
+                Map<String, Boolean> expected) {
+            this(
+                    operations,
+                    ok,
+                    unknown,
+                    okPerSecond,
+                    p50Nanos,
+                    p99Nanos,
+                    leaderlessNanos,
+                    strikes,
+                    effective,
+                    events,
+                    expected,
+                    false);
         }
 
         /// The figures of a run of which nothing was expected.
@@ -250,7 +281,16 @@ public record RunSummary(
                 timeline.strikes().size(),
                 effective,
                 events(run.nodes()),
-                expected);
+                expected,
+                isOnlySilent(run.judgement()));
+    }
+
+    private static boolean isOnlySilent(Judgement judgement) {
+        return judgement.violated().isEmpty()
+                && judgement.findings().stream()
+                        .flatMap(finding -> finding.undecidedReason().stream())
+                        .toList()
+                        .equals(List.of(UndecidedReason.MOSTLY_SILENT));
     }
 
     /// The time without a leader; null if the record does not have it.

@@ -15,6 +15,7 @@ import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent.FaultSkipped;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Printable;
@@ -358,8 +359,13 @@ public final class TextReport {
         counts.kinds().forEach(kind -> line("  " + kind.sentence()));
         // A valid run has nothing to explain, and the page has each fault.
         if (!(verdict instanceof Verdict.Valid)) {
-            table("  ", strikes.stream().limit(MAX_STRIKES).map(TextReport::row).toList());
-            more("  ", strikes.size() - MAX_STRIKES, "fault", "");
+            // The lines above have counted the faults that came too late for the load.
+            List<Timeline.Strike> reached =
+                    strikes.stream()
+                            .filter(strike -> !FaultSkipped.LOAD_OVER.equals(strike.skipped()))
+                            .toList();
+            table("  ", reached.stream().limit(MAX_STRIKES).map(TextReport::row).toList());
+            more("  ", reached.size() - MAX_STRIKES, "fault", "");
         }
     }
 

@@ -260,6 +260,9 @@ public final class Session {
         if (plan.timing() != null && plan.timing().backsOff()) {
             runner.backOffTestCommands();
         }
+        if (plan.rules().hasShortWaits()) {
+            runner.useShortWaits();
+        }
         if (cluster.isExact()) {
             runner.useLaterRounds(plan.laterRounds());
         }

@@ -69,17 +69,23 @@ import org.jspecify.annotations.Nullable;
 /// The names of record components are the names of the fields, so a new component or kind of fault needs no change here. Increase
 /// [#VERSION] if an older Ordeal would misread the new form.
 public final class PlanJson {
-    static final int VERSION = 7;
+    static final int VERSION = 8;
 
     /// The oldest version that this class reads. It has no field for the system, and other names for the arguments of operations.
     /// Version 3 has no retries, no limits of sessions and files, no stragglers, and no strikes that wait for a moment. Version 4 has no
     /// kind of disk, no timing and no triggers. Version 5 has no rules, and lists all demands. Version 6 has no date and no episodes, and
-    /// its checks [read in another way][RunRules#hasLegacyReads].
+    /// its checks [read in another way][RunRules#hasLegacyReads]. Version 7 [has short waits][RunRules#hasShortWaits].
     private static final int MIN_VERSION = 2;
 
     /// The rules that a plan has only if they differ from the default.
     private static final List<String> OPTIONAL_RULES =
-            List.of("settle", "isImpatient", "date", "hasLegacyReads", "keptLogLines");
+            List.of(
+                    "settle",
+                    "isImpatient",
+                    "date",
+                    "hasLegacyReads",
+                    "hasShortWaits",
+                    "keptLogLines");
 
     /// The settings of nodes that came with version 4.
     private static final List<String> ADDED = List.of("maxSessions", "segmentBytes");
@@ -449,6 +455,12 @@ public final class PlanJson {
             if (plan.path("version").intValue() < 7
                     && List.of(OwnLoad.OPERATIONS, OwnLoad.TESTS).contains(workload)) {
                 rules.put("hasLegacyReads", true);
+            }
+            if (plan.path("version").intValue() < 8
+                    && RunSpec.ClusterKind.named(plan.at("/spec/cluster").asText())
+                            .filter(RunSpec.ClusterKind::isRealTime)
+                            .isPresent()) {
+                rules.put("hasShortWaits", true);
             }
             OPTIONAL_RULES.forEach(rule -> rules.putIfAbsent(rule, defaults.path(rule)));
         }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /// @param date the day on which a run in virtual time starts
 /// @param hasLegacyReads whether the user's checks read as in plans before version 7: only after the pause of `settle`, without lookups
 /// that such a plan did not have, and with only the last round in the history
+/// @param hasShortWaits whether a fault in real time waits only briefly for the cluster to answer, as in plans before version 8
 /// @param keptLogLines patterns of [LogRules] for lines that are failures although they only have the level FATAL, because a kept finding
 /// expects them
 public record RunRules(
@@ -30,6 +31,7 @@ public record RunRules(
         boolean isImpatient,
         LocalDate date,
         boolean hasLegacyReads,
+        boolean hasShortWaits,
         List<String> keptLogLines) {
     public static final RunRules DEFAULT =
             new RunRules(List.of(), List.of(), ClusterSpec.START_TIMEOUT);
@@ -51,6 +53,7 @@ public record RunRules(
                 false,
                 World.DEFAULT_DATE,
                 false,
+                false,
                 List.of());
     }
 
@@ -64,6 +67,7 @@ public record RunRules(
                 isImpatient,
                 date,
                 hasLegacyReads,
+                hasShortWaits,
                 keptLogLines);
     }
 
@@ -77,6 +81,7 @@ public record RunRules(
                 isImpatient,
                 date,
                 hasLegacyReads,
+                hasShortWaits,
                 keptLogLines);
     }
 
@@ -89,6 +94,7 @@ public record RunRules(
                 isImpatient,
                 date,
                 hasLegacyReads,
+                hasShortWaits,
                 union(keptLogLines, List.of(pattern)));
     }
 
@@ -101,6 +107,7 @@ public record RunRules(
                 isImpatient,
                 date,
                 hasLegacyReads,
+                hasShortWaits,
                 keptLogLines);
     }
 
@@ -113,6 +120,7 @@ public record RunRules(
                 isImpatient,
                 date,
                 hasLegacyReads,
+                hasShortWaits,
                 keptLogLines);
     }
 
@@ -132,6 +140,7 @@ public record RunRules(
                 isImpatient,
                 described,
                 hasLegacyReads,
+                hasShortWaits,
                 keptLogLines);
     }
 
@@ -144,6 +153,7 @@ public record RunRules(
                 impatient,
                 date,
                 hasLegacyReads,
+                hasShortWaits,
                 keptLogLines);
     }
 

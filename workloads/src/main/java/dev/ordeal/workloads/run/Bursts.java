@@ -9,21 +9,11 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /// Lets a cluster that runs in real time recover wherever the plan leaves it [a gap for that][FaultPace#RECOVERY_GAP_NANOS]. The
 /// strikes between two such gaps are a burst, mostly of one strike. A burst begins at its planned time, or later if the cluster has
 /// not been answering for a while by then.
-///
-/// @param answers the number of operations that the cluster has answered so far
-record Bursts(LoadTime load, LongSupplier answers, Striker striker) {
-    private static final long MILLI = 1_000_000L;
-
-    /// The longest wait for an answer, unless the planned gap is longer. A cluster that stays down must not keep the other faults from
-    /// being tried.
-    private static final long ANSWER_BOUND = 2_000 * MILLI;
-
-    private static final long POLL_NANOS = 50 * MILLI;
+record Bursts(LoadTime load, RecoveryWait recovery, Striker striker) {
 
     /// @param gapNanos the planned time without faults before it, which is longer after a restart
     private record Burst(long gapNanos, List<Strike> strikes) {
@@ -42,9 +32,14 @@ record Bursts(LoadTime load, LongSupplier answers, Striker striker) {
 
     /// Completes when the last strike was lifted.
     CompletableFuture<Void> run(List<Strike> strikes, long loadStartNanos) {
+        boolean awaitsLastRecovery =
+                recovery.awaitsOverdue()
+                        && strikes.stream().anyMatch(strike -> strike.course() == null);
         Iterator<Burst> bursts = split(strikes).iterator();
         return striker.strike(bursts.next().strikes, loadStartNanos)
-                .thenCompose(lifted -> afterRecovery(bursts, loadStartNanos));
+                .thenCompose(lifted -> afterRecovery(bursts, loadStartNanos))
+                .thenCompose(lifted ->
+                        awaitsLastRecovery ? recovery.await(load, 0) : completedFuture(null));
     }
 
     /// A strike whose nodes are known begins no burst: it repeats an earlier run, and must stay in step with the operations.
@@ -69,21 +64,12 @@ record Bursts(LoadTime load, LongSupplier answers, Striker striker) {
             return completedFuture(null);
         }
         Burst burst = bursts.next();
-        long deadline = load.nanos() + Math.max(ANSWER_BOUND, burst.gapNanos);
-        return awaitAnswer(answers.getAsLong(), deadline)
+        return recovery.await(load, burst.gapNanos)
                 .thenCompose(answered -> {
                     long earliest = load.nanos() + burst.restNanos();
                     long origin = earliest - burst.strikes.getFirst().atNanos();
                     return striker.strike(burst.strikes, Math.max(loadStartNanos, origin));
                 })
                 .thenCompose(lifted -> afterRecovery(bursts, loadStartNanos));
-    }
-
-    private CompletableFuture<Void> awaitAnswer(long answersBefore, long untilNanos) {
-        if (answers.getAsLong() > answersBefore || load.nanos() >= untilNanos || load.isOver()) {
-            return completedFuture(null);
-        }
-        return load.waitFor(POLL_NANOS)
-                .thenCompose(later -> awaitAnswer(answersBefore, untilNanos));
     }
 }

@@ -69,6 +69,10 @@ final class Clients implements AutoCloseable {
     long ok;
     long failed;
     long unknown;
+
+    /// The answers to operations that are not reads. Many systems answer reads before they have recovered.
+    long answeredChanges;
+
     private long failuresSinceAnswer;
     private boolean closed;
     private @Nullable Duration longTimeout;
@@ -267,12 +271,12 @@ final class Clients implements AutoCloseable {
         }
         switch (completion) {
             case Completion.Ok done -> {
-                countAnswer();
+                countAnswer(call.operation);
                 if (spec.workload().own().isEmpty()) {
                     seen.note(call.operation, done);
                 }
             }
-            case Completion.Refused refused -> countAnswer();
+            case Completion.Refused refused -> countAnswer(call.operation);
             case Completion.Failed(var why) -> {
                 failed++;
                 failuresSinceAnswer++;
@@ -299,7 +303,8 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    private void countAnswer() {
+    private void countAnswer(Operation operation) {
+        answeredChanges += operation.reads() ? 0 : 1;
         ok++;
         failuresSinceAnswer = 0;
     }

@@ -171,7 +171,8 @@ final class EpisodeRunner {
             var unused = load.over().thenAccept(over::complete);
             Strikes own = new Strikes(cluster, recorder, List.of(strike), spec.cluster(), over);
             strikes.add(own);
-            CompletableFuture<Void> lifted = own.run(() -> clients.ok, load.nanos());
+            CompletableFuture<Void> lifted =
+                    own.run(RecoveryWait.brief(() -> clients.ok), load.nanos());
             CompletableFuture<Void> struckOrSkipped =
                     own.firstInForce.runAfterEither(lifted, () -> {});
             CompletableFuture<Void> first =

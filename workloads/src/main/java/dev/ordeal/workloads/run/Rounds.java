@@ -2,6 +2,7 @@ package dev.ordeal.workloads.run;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.ordeal.checker.history.NemesisEvent.FaultSkipped;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Strike;
@@ -9,7 +10,6 @@ import dev.ordeal.workloads.plan.RunSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Runs the [Strikes] of a plan [round][Timing.Round] by round. Most plans have a single one.
@@ -59,9 +59,9 @@ final class Rounds {
 
     /// Call it when the load begins. Completes when the last strike has been lifted.
     ///
-    /// @param answers the number of operations that the cluster has answered so far
+    /// @param answers waits between the faults of a round
     /// @param recovery completes when the cluster has recovered, or the load is over
-    CompletableFuture<Void> run(LongSupplier answers, Supplier<CompletableFuture<Void>> recovery) {
+    CompletableFuture<Void> run(RecoveryWait answers, Supplier<CompletableFuture<Void>> recovery) {
         originNanos = load.nanos();
         CompletableFuture<Void> lifted = current().run(answers, originNanos);
         if (!later.isEmpty()) {
@@ -78,12 +78,12 @@ final class Rounds {
         return lifted;
     }
 
-    private CompletableFuture<Void> begin(int round, LongSupplier answers) {
+    private CompletableFuture<Void> begin(int round, RecoveryWait answers) {
         List<Strike> remaining = new ArrayList<>();
         for (Strike strike : strikesOf(round)) {
             boolean isPast = originNanos + strike.atNanos() < load.nanos();
             if (isOver(round) || (isPast && strike.trigger() == null)) {
-                recorder.skipped(strike, isPast ? NOT_RECOVERED : Strikes.LOAD_OVER);
+                recorder.skipped(strike, isPast ? NOT_RECOVERED : FaultSkipped.LOAD_OVER);
             } else {
                 remaining.add(strike);
             }

@@ -14,6 +14,7 @@ import dev.ordeal.nemesis.cluster.Breach;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.LiveCluster;
 import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.cluster.Scheduler;
@@ -92,6 +93,7 @@ public final class Runner {
     private final Demands demands;
     private final EpisodeRunner episodes;
     private Rounds rounds;
+    private RecoveryWait recoveryWait;
     private final CompletableFuture<Void> loadOver = new CompletableFuture<>();
     private final CompletableFuture<Void> cut = new CompletableFuture<>();
     private final Duration startTimeout;
@@ -166,6 +168,9 @@ public final class Runner {
         boolean recordsGaps = cluster.tellsLeaders() && !spec.nodesRecordElections();
         this.leaders = new LeaderWatch(cluster, recorder, recordsGaps);
         this.clients = new Clients(spec, cluster, recorder, plan.episodes());
+        this.recoveryWait =
+                RecoveryWait.forFailover(
+                        () -> workload.own().isPresent() ? clients.ok : clients.answeredChanges);
         this.episodes = new EpisodeRunner(spec, cluster, clients, recorder, loadOver);
         this.demands = new Demands(workload, clients, plan.demands(), !isSimulated());
         this.rounds =
@@ -175,6 +180,11 @@ public final class Runner {
     /// Lets the cluster recover before each of these rounds of faults. Call it before [#start].
     public void useLaterRounds(List<Timing.Round> later) {
         rounds = new Rounds(cluster, recorder, plan.strikes(), spec.cluster(), loadOver, later);
+    }
+
+    /// Keeps the timing of a plan that [has short waits][RunRules#hasShortWaits]. Call it before [#start].
+    public void useShortWaits() {
+        recoveryWait = RecoveryWait.brief(() -> clients.ok);
     }
 
     /// Lets the test commands of the load [back off][Backoff]. Call it before [#start].
@@ -276,7 +286,7 @@ public final class Runner {
     /// Ends the load, and cuts the run if healing and final reads take longer than [#INTERRUPTED_BOUND]. The record of a cut run
     /// has no end, so that the judge knows what is missing. During the start, it cuts at once.
     public void interrupt() {
-        stopEarly("interrupted");
+        stopEarly(LoadEnded.INTERRUPTED);
         long bound = phase == RunPhase.START ? 0 : INTERRUPTED_BOUND;
         var unused = scheduler.after(bound, () -> cut.complete(null));
     }
@@ -422,6 +432,7 @@ public final class Runner {
         if (loadTimeout != null) {
             clients.waitLonger(loadTimeout);
         }
+        CpuWait cpuBefore = cpuWait();
         long answeredBefore = clients.ok;
         long turnedAwayBefore = cluster.turnedAway();
         long started = scheduler.nanos();
@@ -443,14 +454,23 @@ public final class Runner {
                     if (answered > 0 && cluster.turnedAway() - turnedAwayBefore >= answered) {
                         recorder.add(now -> LoadAnswers.allTurnedAway(now, answered));
                     }
+                    cpuWait()
+                            .overloadSince(cpuBefore, lasted, spec.rate())
+                            .ifPresent(overload -> recorder.add(overload::toEvent));
                     enter(RunPhase.HEAL);
                     cluster.calm();
                     clients.waitAsUsual();
                 });
         return CompletableFuture.allOf(
                 healing,
-                rounds.run(() -> clients.ok, this::recover).exceptionally(this::cutBecauseOf),
+                rounds.run(recoveryWait, this::recover).exceptionally(this::cutBecauseOf),
                 isTimed ? completedFuture(null) : runEpisodes().exceptionally(this::cutBecauseOf));
+    }
+
+    private CpuWait cpuWait() {
+        return scheduler instanceof EventLoop && spec.cluster().isRealTime()
+                ? CpuWait.read()
+                : CpuWait.UNKNOWN;
     }
 
     private CompletableFuture<Void> runEpisodes() {
@@ -515,9 +535,11 @@ public final class Runner {
         }
     }
 
-    /// The load continues until each kind of fault was effective. Simulated strikes are never late.
+    /// The load continues until each kind of fault was effective, and makes up for slow recoveries. Simulated strikes are never late.
     private boolean faultsAreLate() {
-        return !isSimulated() && rounds.current().areLate();
+        return !isSimulated()
+                && (rounds.current().areLate()
+                        || recoveryWait.needsMoreLoad(scheduler.nanos() - loadEndsNanos));
     }
 
     /// Extends the load by its planned time, again and again until no fault is late or `untilNanos` is reached.
@@ -552,6 +574,9 @@ public final class Runner {
                 int rest = i;
                 var unused = scheduler.after(wait, () -> arrive(arrivals, startedNanos, rest));
                 return;
+            }
+            if (!recoveryWait.admitsOperation(startedNanos + arrival.atNanos())) {
+                continue;
             }
             arrived++;
             if (templates != null) {

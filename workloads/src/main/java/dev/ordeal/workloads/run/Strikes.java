@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run;
 
+import static dev.ordeal.checker.history.NemesisEvent.FaultSkipped.LOAD_OVER;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.nemesis.NodeId;
@@ -26,7 +27,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -44,8 +45,6 @@ final class Strikes {
     private static final long LEADER_BOUND = 1_000 * MILLI;
 
     private static final long LEADER_INTERVAL = 50 * MILLI;
-
-    static final String LOAD_OVER = "the load was over";
 
     /// The longest wait for the moment of a strike.
     private static final long MOMENT_BOUND = 1_000 * MILLI;
@@ -66,6 +65,9 @@ final class Strikes {
     private final LoadTime load;
     private final ArmedTriggers triggers;
     private long startedNanos;
+
+    /// What strikes in the background wait for, so that they do not hit a silent cluster.
+    private Supplier<CompletableFuture<Void>> recovered = () -> completedFuture(null);
 
     /// The strikes whose triggers count from the first start.
     private final List<CompletableFuture<Long>> ofStart = new ArrayList<>();
@@ -144,10 +146,10 @@ final class Strikes {
 
     /// Begins the strikes. Completes when the last one has been lifted, as planned or because the load is over.
     ///
-    /// @param answers the number of operations that the cluster has answered so far
     /// @param originNanos the time of the scheduler at which the load began
-    CompletableFuture<Void> run(LongSupplier answers, long originNanos) {
+    CompletableFuture<Void> run(RecoveryWait recovery, long originNanos) {
         startedNanos = originNanos;
+        recovered = recovery::recovered;
         List<Strike> foreground = new ArrayList<>();
         List<Strike> background = new ArrayList<>();
         List<Strike> relay = new ArrayList<>();
@@ -165,7 +167,7 @@ final class Strikes {
         all.add(new Relay(cluster, triggers, load, this::makeInRelay).run(relay, startedNanos));
         all.add(
                 realTime
-                        ? new Bursts(load, answers, this::inSuccessions)
+                        ? new Bursts(load, recovery, this::inSuccessions)
                                 .run(foreground, startedNanos)
                         : inSuccessions(foreground, startedNanos));
         all.add(inSuccessions(background, startedNanos));
@@ -214,6 +216,7 @@ final class Strikes {
         }
         Strike strike = strikes.next();
         return load.waitUntil(due(strike, originNanos, before))
+                .thenCompose(due -> recovered.get())
                 .thenCompose(due -> load.isOver() ? completedFuture(0L) : makeWithRetries(strike))
                 .thenCompose(took -> oneByOne(strikes, originNanos, new Lifted(strike, took)));
     }

@@ -11,6 +11,8 @@ import dev.ordeal.nemesis.sim.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 /// All times are in milliseconds, and each strike lasts 100.
@@ -23,13 +25,18 @@ final class BurstsTest {
 
     /// When the strikes begin on a cluster that answers nothing before this time, and steadily from then on.
     private static List<Long> beginnings(long silentUntil, Strike... strikes) {
+        return beginnings(RecoveryWait::brief, silentUntil, strikes);
+    }
+
+    private static List<Long> beginnings(
+            Function<LongSupplier, RecoveryWait> wait, long silentUntil, Strike... strikes) {
         VirtualTime time = new VirtualTime();
         LoadTime load = new LoadTime(time, new CompletableFuture<>());
         List<Long> beginnings = new ArrayList<>();
         Bursts bursts =
                 new Bursts(
                         load,
-                        () -> Math.max(0, time.nanos() / MILLI - silentUntil + 1),
+                        wait.apply(() -> Math.max(0, time.nanos() / MILLI - silentUntil + 1)),
                         (burst, origin) -> {
                             burst.forEach(
                                     strike -> beginnings.add((origin + strike.atNanos()) / MILLI));
@@ -58,6 +65,41 @@ final class BurstsTest {
     @Test
     void aClusterThatStaysDownIsStillStruck() {
         assertThat(beginnings(60_000, at(0), at(1_000))).containsExactly(0L, 2_600L);
+    }
+
+    @Test
+    void aSlowFailoverIsAwaitedAndFollowedByARest() {
+        assertThat(beginnings(RecoveryWait::forFailover, 0, at(0), at(1_000)))
+                .containsExactly(0L, 1_000L);
+        assertThat(beginnings(RecoveryWait::forFailover, 4_100, at(0), at(1_000)))
+                .containsExactly(0L, 8_600L);
+        assertThat(beginnings(RecoveryWait::forFailover, 30_000, at(0), at(1_000)))
+                .containsExactly(0L, 40_500L);
+    }
+
+    @Test
+    void aClusterThatStaysDownGetsTheLongWaitOnlyOnce() {
+        assertThat(beginnings(RecoveryWait::forFailover, 600_000, at(0), at(1_000), at(2_000)))
+                .containsExactly(0L, 40_600L, 43_200L);
+    }
+
+    @Test
+    void theLoadIsThinnedDuringASlowRecoveryAndMakesUpForIt() {
+        VirtualTime time = new VirtualTime();
+        LoadTime load = new LoadTime(time, new CompletableFuture<>());
+        RecoveryWait wait = RecoveryWait.forFailover(() -> time.nanos() / (5_000 * MILLI));
+        CompletableFuture<Void> recovered = wait.await(load, 0);
+        assertThat(wait.needsMoreLoad(0)).isFalse();
+
+        time.runUntil(load.waitFor(3_000 * MILLI));
+        assertThat(List.of(3_000, 3_100, 3_200))
+                .map(at -> wait.admitsOperation(at * MILLI))
+                .containsExactly(true, false, true);
+
+        time.runUntil(recovered);
+        assertThat(List.of(10_000, 10_001)).allMatch(at -> wait.admitsOperation(at * MILLI));
+        assertThat(wait.needsMoreLoad(4_900 * MILLI)).isTrue();
+        assertThat(wait.needsMoreLoad(5_000 * MILLI)).isFalse();
     }
 
     @Test

@@ -33,7 +33,7 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
     static final String WHY_NOT = "whyNotRun";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /// The user has named each seed, so each must be valid.
+    /// The user has named each seed, so each run that counts must be valid.
     private static final Tally.Thresholds NEEDED = new Tally.Thresholds(1, 1, 0, OptionalInt.of(0));
 
     SeveralResults {
@@ -87,6 +87,17 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
                 .toList();
     }
 
+    /// Some seeds leave a correct system no time to recover, so the answers are judged over all runs.
+    private static List<Run> withoutSilentMinority(List<Run> runs) {
+        List<Run> answered =
+                runs.stream()
+                        .filter(run ->
+                                run.summary().figures() == null
+                                        || !run.summary().figures().mostlySilent())
+                        .toList();
+        return 2 * answered.size() > runs.size() ? answered : runs;
+    }
+
     /// @param isWhole whether each kind of fault must have taken effect in these runs
     private static ExitCode print(List<SeveralResults> parts, boolean isWhole, PrintWriter out) {
         List<Run> runs = parts.stream().flatMap(part -> part.runs.stream()).toList();
@@ -104,7 +115,13 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
         Map<ExitCode, Integer> counts = new EnumMap<>(ExitCode.class);
         runs.forEach(run -> counts.merge(code(run), 1, Integer::sum));
         Tally tally = new Tally().note(Conclusion.VIOLATION, counts.containsKey(ExitCode.VIOLATED));
-        counts.forEach(tally::count);
+        List<Run> tested = withoutSilentMinority(runs);
+        tested.forEach(run -> tally.count(code(run), 1));
+        if (tested.size() < runs.size()) {
+            out.printf(
+                    "warning: %s of %s runs got too few answers to test their faults, and do not count%n",
+                    runs.size() - tested.size(), runs.size());
+        }
         long notRun = 0;
         for (SeveralResults part : parts) {
             if (part.rest != null) {
@@ -115,7 +132,7 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
                 out.println(String.format(Locale.ROOT, "%,d not run: %s", left, part.rest.why));
             }
         }
-        String missing = FaultTotals.of(runs).missing();
+        String missing = FaultTotals.of(tested).missing();
         ExitCode worst =
                 tally.note(Conclusion.NOT_EXERCISED, isWhole && !missing.isEmpty())
                         .conclusion(NEEDED)

@@ -1,0 +1,108 @@
+package dev.ordeal.workloads.run;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.ordeal.checker.Silences;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/// Waits after a fault until a cluster in real time answers again, and keeps account of the time that this takes from the load.
+final class RecoveryWait {
+    private static final long MILLI = 1_000_000L;
+
+    /// An answer is overdue after this time, unless the planned gap between the faults is longer.
+    private static final long DUE_NANOS = 2_000 * MILLI;
+
+    /// After an overdue answer, the cluster is left alone for as long as the answer took, up to this time.
+    private static final long MAX_REST_NANOS = 10_000 * MILLI;
+
+    /// The time between two operations while an answer is overdue.
+    private static final long TRICKLE_NANOS = 200 * MILLI;
+
+    private static final long POLL_NANOS = 50 * MILLI;
+
+    private final LongSupplier answers;
+    private boolean awaitsOverdue;
+    private boolean isSilent;
+    private CompletableFuture<Void> recovered = completedFuture(null);
+    private long nextOperationNanos = Long.MIN_VALUE;
+    private long lostNanos;
+
+    private RecoveryWait(LongSupplier answers, boolean awaitsOverdue) {
+        this.answers = answers;
+        this.awaitsOverdue = awaitsOverdue;
+    }
+
+    /// Gives up when the answer is overdue.
+    ///
+    /// @param answers the number of operations that the cluster has answered so far
+    static RecoveryWait brief(LongSupplier answers) {
+        return new RecoveryWait(answers, /* awaitsOverdue= */ false);
+    }
+
+    /// Waits as long as a slow failover takes.
+    static RecoveryWait forFailover(LongSupplier answers) {
+        return new RecoveryWait(answers, /* awaitsOverdue= */ true);
+    }
+
+    boolean awaitsOverdue() {
+        return awaitsOverdue;
+    }
+
+    /// Whether a load that has exceeded its planned time by this much should go on, to make up for slow recoveries.
+    boolean needsMoreLoad(long exceededNanos) {
+        return !recovered.isDone() || (lostNanos > 0 && exceededNanos < lostNanos);
+    }
+
+    /// Whether to send an operation that is due. Nodes that are short of CPU never catch up with the full load, so they get less of it
+    /// while an answer is overdue.
+    boolean admitsOperation(long nowNanos) {
+        if (isSilent && nowNanos < nextOperationNanos) {
+            return false;
+        }
+        nextOperationNanos = nowNanos + TRICKLE_NANOS;
+        return true;
+    }
+
+    /// Complete unless an answer is overdue, or the cluster is resting after one.
+    CompletableFuture<Void> recovered() {
+        return recovered;
+    }
+
+    /// @param gapNanos the planned time until the next fault
+    CompletableFuture<Void> await(LoadTime load, long gapNanos) {
+        long before = answers.getAsLong();
+        long began = load.nanos();
+        return answerAfter(before, load, began + Math.max(DUE_NANOS, gapNanos))
+                .thenCompose(answered ->
+                        answered || !awaitsOverdue
+                                ? completedFuture(null)
+                                : awaitOverdue(before, load, began));
+    }
+
+    private CompletableFuture<Void> awaitOverdue(
+            long answersBefore, LoadTime load, long beganNanos) {
+        isSilent = true;
+        recovered =
+                answerAfter(answersBefore, load, beganNanos + Silences.FAILOVER_NANOS)
+                        .thenCompose(answered -> {
+                            isSilent = false;
+                            // A cluster that stays down must not keep the other faults from being
+                            // tried.
+                            awaitsOverdue = answered;
+                            long waited = answered ? load.nanos() - beganNanos : 0;
+                            lostNanos += waited;
+                            return load.waitFor(Math.min(waited, MAX_REST_NANOS));
+                        });
+        return recovered;
+    }
+
+    private CompletableFuture<Boolean> answerAfter(
+            long answersBefore, LoadTime load, long untilNanos) {
+        boolean answered = answers.getAsLong() > answersBefore;
+        return answered || load.nanos() >= untilNanos || load.isOver()
+                ? completedFuture(answered)
+                : load.waitFor(POLL_NANOS)
+                        .thenCompose(later -> answerAfter(answersBefore, load, untilNanos));
+    }
+}
