@@ -62,11 +62,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "ordeal",
         description =
-                "Finds consistency and crash-recovery bugs in databases and applications, with fault injection and deterministic simulation.",
+                "A Jepsen-style chaos tester and linearizability checker with deterministic simulation. It injects faults into a database or an application, and checks what the clients saw.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "",
         footer = {
+            "",
+            "To test the built-in Raft service in Docker:",
+            "  ordeal run register --cluster docker --faults partition,kill,pause,clock --nodes 3 --rate 50 --clients 60",
             "",
             "To find the bug in an example:",
             "  ordeal init --example store",
@@ -98,6 +101,20 @@ public final class Main implements BinaryOutput {
         CompletionCommand.class,
         ClassPathCommand.class
     };
+
+    /// Our names for the options of a Jepsen test.
+    private static final Map<String, String> JEPSEN_OPTIONS =
+            Map.of(
+                    "--nemesis",
+                    "--faults",
+                    "--nemesis-interval",
+                    "--pace",
+                    "--time-limit",
+                    "--time",
+                    "--concurrency",
+                    "--clients",
+                    "--test-count",
+                    "--seeds");
 
     static {
         // Picocli sorts options, and numbers its completion script, in the user's language.
@@ -236,7 +253,11 @@ public final class Main implements BinaryOutput {
                             .filter(known -> !known.hidden())
                             .flatMap(known -> Stream.of(known.names()))
                             .toList();
-            return unknown("there is no option " + option(argument), option(argument), options);
+            String typed = option(argument);
+            return unknown(
+                    "there is no option " + typed,
+                    JEPSEN_OPTIONS.getOrDefault(typed, typed),
+                    options);
         }
         String quoted = '"' + argument + '"';
         Set<String> commands = command.getSubcommands().keySet();

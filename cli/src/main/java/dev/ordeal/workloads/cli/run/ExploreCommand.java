@@ -175,6 +175,7 @@ public final class ExploreCommand extends OrdealCommand {
             messages.println(Program.command(typed(Set.of("--seed"))) + " --seed " + chosen);
             messages.println(
                     "search report: " + SearchPage.file(journalDirectory(space, record.results())));
+            record.announceSystem(space.base());
             record.announceDownload(Choices.system(space.base().system()));
             Interrupt handler = Interrupt.stopping(" the search", exploration::interrupt, messages);
             try (handler) {

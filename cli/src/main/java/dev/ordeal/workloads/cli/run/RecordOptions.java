@@ -12,11 +12,13 @@ import dev.ordeal.workloads.cli.terminal.Output;
 import dev.ordeal.workloads.cli.terminal.PluginsOption;
 import dev.ordeal.workloads.cli.terminal.ProgressLine;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
+import dev.ordeal.workloads.cli.terminal.SystemLine;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.execute.Session.Adaptation;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
@@ -69,6 +71,8 @@ final class RecordOptions {
     @Mixin PluginsOption plugins;
 
     private UnaryOperator<Session> debugging = session -> session;
+
+    private boolean hasAnnouncedSystem;
 
     boolean json() {
         return json;
@@ -176,6 +180,7 @@ final class RecordOptions {
     JudgedRun carryOut(Session session, Scenario scenario, String repeat, Executor executor) {
         PrintWriter messages = messages();
         messages.println(repeat);
+        announceSystem(scenario.spec());
         if (scenario.spec().cluster() != ClusterKind.DOCKER) {
             Systems.named(scenario.spec().system()).ifPresent(this::announceDownload);
         }
@@ -193,6 +198,26 @@ final class RecordOptions {
             session.directory().deleteNodeData();
         }
         return judged;
+    }
+
+    /// Names the tested system once, because a forgotten `--system` would otherwise look like a test of the user's own.
+    synchronized void announceSystem(RunSpec spec) {
+        if (hasAnnouncedSystem) {
+            return;
+        }
+        hasAnnouncedSystem = true;
+        messages().println(SystemLine.of(spec.systemName()));
+        boolean isDefault =
+                command.findOption("--system") != null
+                        && !command.commandLine().getParseResult().hasMatchedOption("--system")
+                        && spec.system().equals(RunSpec.DEFAULT_SYSTEM);
+        if (isDefault
+                && !command.name().equals("replay")
+                && Files.isRegularFile(Path.of("ordeal.yaml"))) {
+            messages()
+                    .println(
+                            "note: the ordeal.yaml in this directory is not used; to test its system, add --system ordeal.yaml");
+        }
     }
 
     /// Announces a download, because it delays the start of the first node.

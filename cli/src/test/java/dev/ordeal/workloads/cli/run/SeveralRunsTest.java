@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.results.report.RunSummary;
+import dev.ordeal.results.site.Run;
 import dev.ordeal.workloads.cli.Main;
+import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +65,7 @@ final class SeveralRunsTest {
     @Test
     void eachSeedHasItsRecordAndItsLine() throws IOException {
         assertThat(ordeal(RUN + " --seeds 7..9")).as(out + "\n" + err).isZero();
+        assertThat(out.toString()).containsOnlyOnce("testing primary-backup\n");
         assertThat(table())
                 .satisfiesExactly(
                         line -> assertThat(line).matches(" *7  valid .*"),
@@ -71,6 +76,43 @@ final class SeveralRunsTest {
         try (Stream<Path> runs = Files.list(results.resolve("runs"))) {
             assertThat(runs).hasSize(3).allMatch(run -> Files.exists(run.resolve("report.html")));
         }
+    }
+
+    @Test
+    void silentRunsAreJudgedOverAllSeeds() {
+        assertThat(verdictOf("valid", "valid", "silent")).isEqualTo(ExitCode.VALID);
+        assertThat(out.toString()).contains("1 of 3 runs got too few answers");
+        assertThat(verdictOf("valid", "silent")).isEqualTo(ExitCode.UNDECIDED);
+        assertThat(verdictOf("valid", "valid", "undecided")).isEqualTo(ExitCode.UNDECIDED);
+    }
+
+    private ExitCode verdictOf(String... verdicts) {
+        List<Run> runs = Stream.of(verdicts).map(SeveralRunsTest::run).toList();
+        return SeveralResults.print(
+                List.of(new SeveralResults(runs.size(), runs, null, List.of())),
+                new PrintWriter(out, true));
+    }
+
+    private static Run run(String verdict) {
+        boolean isSilent = verdict.equals("silent");
+        var figures =
+                new RunSummary.Measured(
+                        9, 9, 0, 1, null, null, null, 0, Map.of(), Map.of(), Map.of(), isSilent);
+        return new Run(
+                "run",
+                new RunSummary(
+                        "",
+                        "store",
+                        "register",
+                        "virtual",
+                        3,
+                        List.of(),
+                        1,
+                        null,
+                        isSilent ? "undecided" : verdict,
+                        "",
+                        List.of(),
+                        figures));
     }
 
     @Test

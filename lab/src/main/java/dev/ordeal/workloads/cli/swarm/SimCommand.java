@@ -13,7 +13,9 @@ import dev.ordeal.workloads.cli.terminal.MasterOption;
 import dev.ordeal.workloads.cli.terminal.OrdealCommand;
 import dev.ordeal.workloads.cli.terminal.ResultsOption;
 import dev.ordeal.workloads.cli.terminal.ShardOption;
+import dev.ordeal.workloads.cli.terminal.SystemLine;
 import dev.ordeal.workloads.cli.terminal.WrongArgument;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.search.Search;
 import dev.ordeal.workloads.session.ExitCode;
@@ -133,6 +135,7 @@ public final class SimCommand extends OrdealCommand implements ComparedWork, Mer
     }
 
     private ExitCode judge(SeedRange all) throws InterruptedException {
+        out().println(SystemLine.of(RunSpec.DEFAULT_SYSTEM));
         SeedReport report = new SeedReport(all, results.folder(), out());
         long began = System.nanoTime();
         AtomicLong reported = new AtomicLong(began);
